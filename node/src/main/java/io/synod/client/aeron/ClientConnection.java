@@ -400,7 +400,7 @@ public final class ClientConnection implements AutoCloseable
         return shared.pollers().hasSockets();
     }
 
-    /** Whether another thread does the shared work right now. */
+    /** Whether another thread does the shared work right now, or is next. */
     boolean isContended()
     {
         return shared.isWorking();

@@ -2,7 +2,6 @@
 package io.synod.client.aeron;
 
 import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReentrantLock;
 
 import org.agrona.concurrent.AgentTerminationException;
 
@@ -49,7 +48,7 @@ public final class SharedChannels
     private final Sleepers pollers;
 
     /** Held by the thread that does the shared work. Guards the fields below. */
-    private final ReentrantLock working = new ReentrantLock();
+    private final WorkLock working = new WorkLock();
     private final OpenChannels channels;
     private final Demultiplexer connections;
     /** Null for the channels of a node, whose address is fixed. */
@@ -199,7 +198,7 @@ public final class SharedChannels
     }
 
     /**
-     * Does the shared work, unless another thread is doing it. Reopens the channels if the media driver has dropped
+     * Does the shared work, unless it is another thread's turn. Reopens the channels if the media driver has dropped
      * this client, or if the membership or this machine's address has changed.
      *
      * @param connection the calling connection, whose commands are also received.
@@ -440,6 +439,11 @@ public final class SharedChannels
     /** Makes the channels close as soon as they have no connection. */
     public void stopLingering()
     {
+        VirtualThreads.runOnPlatform(this::closeOnceUnused);
+    }
+
+    private void closeOnceUnused()
+    {
         working.lock();
         try
         {
@@ -495,7 +499,7 @@ public final class SharedChannels
 
     boolean isWorking()
     {
-        return working.isLocked();
+        return working.isBusy();
     }
 
     MemberDirectory directory()
