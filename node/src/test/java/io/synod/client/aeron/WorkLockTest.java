@@ -3,6 +3,7 @@ package io.synod.client.aeron;
 
 import java.util.concurrent.locks.LockSupport;
 
+import org.agrona.concurrent.YieldingIdleStrategy;
 import org.junit.jupiter.api.Test;
 
 import io.synod.support.Daemon;
@@ -27,7 +28,7 @@ class WorkLockTest
         });
         while (LockSupport.getBlocker(waiter) == null)
         {
-            Thread.yield();
+            YieldingIdleStrategy.INSTANCE.idle();
         }
         return waiter;
     }
