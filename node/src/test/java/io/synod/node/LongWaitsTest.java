@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.node;
 
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import io.synod.Appender;
 import io.synod.CommandHandler;
 import io.synod.Consistency;
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
@@ -169,6 +172,23 @@ final class LongWaitsTest
         }
         assertEquals(1, count("append", otherName), warnings::toString);
         assertEquals(1, count("an appender", "has none"), warnings::toString);
+    }
+
+    @Test
+    void aNewConnectionDoesNotBlameCredentialsThatTheMembersHaveAccepted() throws Exception
+    {
+        final int[] ports = TestCluster.freePorts(1);
+        final String members = TestCluster.membersOn(ports);
+        final String keys = keyFile("cluster.keys");
+        final SynodNode node = start(0, members, keys);
+        final SynodClient client = connect(members, "orders", keys);
+        client.subscribe(Start.now(), IGNORE).close();
+
+        // A member that is still starting has bound its port, but does not respond.
+        node.close();
+        opened.add(new DatagramSocket(new InetSocketAddress("127.0.0.1", ports[0])));
+
+        awaitCause(client.append(COMMAND), Reason.UNREACHABLE, "the members have stopped responding");
     }
 
     @Test

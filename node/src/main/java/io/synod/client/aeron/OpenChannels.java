@@ -49,6 +49,7 @@ final class OpenChannels
     private boolean areNamedWanted;
     private boolean areNamedOpen;
     private boolean hasReplies;
+    private volatile boolean wasServed;
     /** The driver and the channels are null while this is closed. */
     private TransportDriver driver;
     private ClientChannels channels;
@@ -254,12 +255,22 @@ final class OpenChannels
         return isSilent;
     }
 
+    /** Whether a member has ever responded, also before the channels were reopened. Any thread may call this. */
+    boolean wasServed()
+    {
+        return wasServed;
+    }
+
     int pollReplies(final FrameHandler handler, final int fragmentLimit)
     {
         final int count = channels.pollReplies(handler, fragmentLimit);
         if (count > 0)
         {
             hasReplies = true;
+            if (!wasServed)
+            {
+                wasServed = true;
+            }
             // The responses may be for a connection other than the polled one.
             threads.pollers().wakeAll();
         }

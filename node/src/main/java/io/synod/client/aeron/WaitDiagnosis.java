@@ -43,7 +43,7 @@ final class WaitDiagnosis
     /**
      * Returns why no member responds, as far as that is known, and starts the next probe if it is due.
      *
-     * @param wasServed whether the members have accepted the connection before.
+     * @param wasServed whether a member has ever responded to this client, on any connection.
      * @param sinceNs   when the silence began; earlier findings are out of date.
      */
     synchronized WaitCause ofSilence(

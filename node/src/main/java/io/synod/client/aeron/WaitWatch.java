@@ -26,7 +26,6 @@ final class WaitWatch
     private long checkedNs = System.nanoTime() - CHECK_INTERVAL_NS;
     private long sinceNs;
     private boolean isBlocked;
-    private boolean wasServed;
     private volatile WaitCause cause = WaitCause.NONE;
 
     WaitWatch(final SharedChannels channels, final LogRoute route)
@@ -53,8 +52,6 @@ final class WaitWatch
         {
             watchRoute(nowNs, members.leader() == Members.NOBODY);
         }
-        final boolean isServed = members.nextServing(Members.NOBODY, MemberSet.EMPTY) != Members.NOBODY;
-        wasServed |= isServed;
         if (obstacle == 0)
         {
             isBlocked = false;
@@ -67,6 +64,7 @@ final class WaitWatch
             sinceNs = nowNs;
         }
         final long waitedNs = nowNs - sinceNs;
+        final boolean isServed = members.nextServing(Members.NOBODY, MemberSet.EMPTY) != Members.NOBODY;
         if (obstacle == MACHINE_STUCK)
         {
             cause = WaitCause.ofStuckMachines(members);
@@ -85,6 +83,7 @@ final class WaitWatch
         }
         else
         {
+            final boolean wasServed = channels.channels().wasServed();
             cause = waitedNs < PROBE_AFTER_NS ?
                 WaitCause.CONNECTING :
                 channels.diagnosis().ofSilence(channels.directory().members(), wasServed, sinceNs, nowNs);
