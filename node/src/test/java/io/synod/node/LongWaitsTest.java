@@ -2,7 +2,7 @@
 package io.synod.node;
 
 import java.net.DatagramSocket;
-import java.net.InetSocketAddress;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -186,7 +186,7 @@ final class LongWaitsTest
 
         // A member that is still starting has bound its port, but does not respond.
         node.close();
-        opened.add(new DatagramSocket(new InetSocketAddress("127.0.0.1", ports[0])));
+        opened.add(new DatagramSocket(ports[0], InetAddress.getLoopbackAddress()));
 
         awaitCause(client.append(COMMAND), Reason.UNREACHABLE, "the members have stopped responding");
     }
