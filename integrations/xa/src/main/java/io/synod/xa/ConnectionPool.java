@@ -139,8 +139,8 @@ final class ConnectionPool implements DataSource
         }
         if (!isEnlisted)
         {
-            throw new SQLTransientConnectionException(
-                name + " cannot start its branch, probably because the connection broke; retry the transaction");
+            throw new SQLTransientConnectionException(name + " cannot start its branch, probably because the " +
+                "connection broke; retry the transaction", "08006");
         }
         return loan;
     }

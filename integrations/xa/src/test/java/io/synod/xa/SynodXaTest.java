@@ -615,6 +615,30 @@ class SynodXaTest
         assertEquals(1, bank.transfers(account));
     }
 
+    /** Applications and frameworks recognize a lost connection by the class 08 of its SQL state. */
+    @Test
+    void reportsAConnectionThatBreaksBeforeItsBranchStarts() throws Exception
+    {
+        final long id;
+        try (Connection idle = xa.dataSource(Bank.MARIADB).getConnection())
+        {
+            id = idle.unwrap(org.mariadb.jdbc.Connection.class).getThreadId();
+        }
+        once(Bank.MARIADB, "start", (method, call) ->
+        {
+            bank.mariaDb.execute("KILL " + id);
+            bank.awaitDropped(Long.toString(id));
+            return call.call();
+        });
+        final SQLException broken = assertThrows(SQLTransientConnectionException.class, this::beginTransfer);
+        manager.rollback();
+        assertEquals("08006", broken.getSQLState());
+
+        beginTransfer();
+        manager.commit();
+        assertEquals(1, bank.transfers(account));
+    }
+
     @Test
     void boundsThePoolAndResetsItsConnections() throws Exception
     {
