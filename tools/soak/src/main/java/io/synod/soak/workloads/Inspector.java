@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.soak.workloads;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -26,13 +30,17 @@ final class Inspector
     private static final int FAILURE_ODDS = 7;
     private static final int PAUSE_ODDS = 11;
     private static final String REJECTION = "a deliberate rejection";
+    /**
+     * Has an entry for each order whose dead letter is acknowledged. All processes share it, because another one may
+     * take over a partition, send the dead letter, and hand the partition back.
+     */
+    private static final Path ACKNOWLEDGED = Path.of("dead-letters");
 
     private final Topic deadLetters;
     private final boolean isConfined;
 
     // Guarded by this object's monitor. The maps are keyed by partition.
-    private final Map<Integer, Long> unfinished = new HashMap<>();
-    private final Map<Integer, Long> finishedThrough = new HashMap<>();
+    private final Map<Integer, TopicRecord<String>> lastFailed = new HashMap<>();
     /**
      * The thread that paused each partition. That thread must get no further record from the partition. Other threads
      * are not checked, because one that has just lost its lease on the partition may still get one record.
@@ -108,7 +116,8 @@ final class Inspector
     private synchronized void handle(final TopicRecord<String> order)
     {
         final int partition = order.partition();
-        if (order.sequence() > unfinished.getOrDefault(partition, Long.MAX_VALUE))
+        final TopicRecord<String> failed = lastFailed.get(partition);
+        if (failed != null && order.sequence() > failed.sequence() && !isDeadLetter(failed))
         {
             Event.VIOLATION.report("an order overtakes one that is neither handled nor a dead letter", order.value());
         }
@@ -118,9 +127,9 @@ final class Inspector
         }
         if (order.sequence() % FAILURE_ODDS == 0)
         {
-            if (order.sequence() > finishedThrough.getOrDefault(partition, 0L))
+            if (!isDeadLetter(order))
             {
-                unfinished.put(partition, order.sequence());
+                lastFailed.put(partition, order);
             }
             throw new BadOrder(order.value());
         }
@@ -134,8 +143,8 @@ final class Inspector
 
     private CompletableFuture<?> sendDeadLetter(final DeadLetter letter)
     {
-        return rejects(letter) ? CompletableFuture.failedFuture(new BadOrder(REJECTION)) : deadLetters
-            .sendDeadLetter(letter).thenRun(() -> onAcknowledged(letter.partition().orElseThrow(), letter.sequence()));
+        return rejects(letter) ? CompletableFuture.failedFuture(new BadOrder(REJECTION)) :
+            deadLetters.sendDeadLetter(letter).thenRun(() -> onAcknowledged(letter.cause().getMessage()));
     }
 
     private synchronized boolean rejects(final DeadLetter letter)
@@ -143,9 +152,20 @@ final class Inspector
         return isConfined && letter.sequence() % 2 == 0 && rejected.add(letter.cause().getMessage());
     }
 
-    private synchronized void onAcknowledged(final int partition, final long sequence)
+    private static boolean isDeadLetter(final TopicRecord<String> order)
     {
-        finishedThrough.merge(partition, sequence, Math::max);
-        unfinished.remove(partition, sequence);
+        return Files.exists(ACKNOWLEDGED.resolve(order.value()));
+    }
+
+    private static void onAcknowledged(final String id)
+    {
+        try
+        {
+            Files.createDirectories(ACKNOWLEDGED.resolve(id));
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
     }
 }
