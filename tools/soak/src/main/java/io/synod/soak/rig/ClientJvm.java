@@ -20,13 +20,13 @@ final class ClientJvm
     {
     }
 
-    /** Returns a mutable list. Under load, the flags refer to {@code directives}, which this method writes. */
+    /** Returns a mutable list. The flags may refer to {@code directives}, which this method then writes. */
     static List<String> flags(final Conditions conditions, final Path directives) throws IOException
     {
         final List<String> flags = new ArrayList<>(List.of("-Xmx256m", "-Xmn16m", "-XX:+UseSerialGC",
             "-XX:+ExitOnOutOfMemoryError", "-XX:+DisplayVMOutputToStderr", "-XX:+UnlockDiagnosticVMOptions",
             "-XX:-BytecodeVerificationRemote", "-XX:+UseTransparentHugePages"));
-        if (conditions.hasLoad())
+        if (conditions.hasLoad() || conditions.isProduction())
         {
             Files.writeString(directives, C2_FOR_CIPHERS);
             flags.add("-XX:CompileCommand=quiet");
