@@ -165,6 +165,11 @@ public final class PathFlow
             rateHalvedNs = nowNs;
         }
         lossRate = Math.min(1, (double)rateLost / Math.max(MIN_RATE_BYTES, rateSent));
+    }
+
+    /** Retransmits as much as the window allows. */
+    void resendWaiting()
+    {
         for (int i = 0; i < streams.size(); i++)
         {
             streams.get(i).resendWaiting();

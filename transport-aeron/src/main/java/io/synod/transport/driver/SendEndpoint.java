@@ -4,6 +4,8 @@ package io.synod.transport.driver;
 import java.io.File;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import io.aeron.driver.DriverConductorProxy;
@@ -64,6 +66,8 @@ public class SendEndpoint extends SendChannelEndpoint
     private final RttMeasurementFlyweight receivedEcho = new RttMeasurementFlyweight();
     /** The congestion state that all streams share; null if each stream has its own destination. */
     private final PathFlow path;
+    /** The paths that got a NAK or an echo in the current call of {@link #receive}. */
+    private final List<PathFlow> pathsWithFeedback = new ArrayList<>(1);
     /** Null if the driver has dedicated threads, which datagrams do not wake. */
     private SocketWatcher sleeper;
     /** The socket's readiness flag; null if there is no sleeper to set it. */
@@ -243,9 +247,30 @@ public class SendEndpoint extends SendChannelEndpoint
     /**
      * Handles the waiting datagrams, and reports their total length to Aeron as the buffer's position. Aeron's poller
      * would read one per cycle. With long cycles, feedback would then queue up for seconds, and close the windows.
+     * <p>
+     * Retransmissions wait until the reading has ended, so a cycle resends at most one window. Each of them causes more
+     * feedback, which would keep a sender that is slower than the round trip from its other work.
      */
     @Override
     public InetSocketAddress receive(final ByteBuffer buffer)
+    {
+        final InetSocketAddress source = readFeedback(buffer);
+        while (!pathsWithFeedback.isEmpty())
+        {
+            pathsWithFeedback.remove(pathsWithFeedback.size() - 1).resendWaiting();
+        }
+        return source;
+    }
+
+    private void resendAfterReading(final PathFlow answered)
+    {
+        if (!pathsWithFeedback.contains(answered))
+        {
+            pathsWithFeedback.add(answered);
+        }
+    }
+
+    private InetSocketAddress readFeedback(final ByteBuffer buffer)
     {
         final InetSocketAddress first =
             readyFlag == null ? receiveAtIntervals(buffer) : readyFlag.takeReady() ? super.receive(buffer) : null;
@@ -366,6 +391,7 @@ public class SendEndpoint extends SendChannelEndpoint
         {
             naks.incrementRelease();
             flow.onNak(nak.termId(), nak.termOffset(), nak.length());
+            resendAfterReading(flow.path);
         }
     }
 
@@ -380,6 +406,7 @@ public class SendEndpoint extends SendChannelEndpoint
         if (flow != null && (frame.flags() & RttMeasurementFlyweight.REPLY_FLAG) == 0)
         {
             flow.onEcho(frame.echoTimestampNs(), frame.receptionDelta());
+            resendAfterReading(flow.path);
         }
         else
         {

@@ -197,7 +197,6 @@ public final class StreamFlow
             // Cap the loss at the window. A lost range may include the padding at the end of a term, which is not sent,
             // and can be longer than all recently sent data.
             path.onLost(Math.min(lost, path.window.length()), clock.nanoTime());
-            resendWaiting();
         }
         probeIfOverdue();
     }
