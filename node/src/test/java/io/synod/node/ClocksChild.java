@@ -10,6 +10,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.AckHandler;
 import io.synod.Acknowledged;
 import io.synod.Appender;
+import io.synod.transport.driver.RunningClock;
 
 /**
  * The main of a child process: three members, an appender of one of them, and a client with a media driver of its own.
@@ -19,6 +20,8 @@ final class ClocksChild
 {
     static final String ROUND = "round";
     private static final UnsafeBuffer COMMAND = new UnsafeBuffer(new byte[8]);
+    /** A pause of this process must not count against the time that an append may take. */
+    private static final RunningClock CLOCK = new RunningClock(System::nanoTime, 0);
 
     private ClocksChild()
     {
@@ -81,7 +84,7 @@ final class ClocksChild
                 throw new AssertionError("nobody answers commands here");
             }
         };
-        TestCluster.await("acknowledged", () ->
+        TestCluster.await("acknowledged", CLOCK, () ->
         {
             counts[0] += counts[0] == 0 && appender.offer(COMMAND, 0, 8) > 0 ? 1 : 0;
             appender.poll(handler);

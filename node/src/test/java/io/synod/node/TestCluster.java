@@ -12,6 +12,7 @@ import java.util.function.IntFunction;
 
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -151,12 +152,17 @@ final class TestCluster implements AutoCloseable
     /** Calls the condition in bursts, because many conditions do work. The pauses leave the processors to members. */
     static void await(final String what, final BooleanSupplier condition)
     {
-        long burstStartNs = System.nanoTime();
+        await(what, System::nanoTime, condition);
+    }
+
+    static void await(final String what, final NanoClock clock, final BooleanSupplier condition)
+    {
+        long burstStartNs = clock.nanoTime();
         final long deadlineNs = burstStartNs + DEADLINE_NS;
         int calls = 0;
         while (!condition.getAsBoolean())
         {
-            final long nowNs = System.nanoTime();
+            final long nowNs = clock.nanoTime();
             if (nowNs - deadlineNs > 0)
             {
                 throw new AssertionError("not within the deadline: " + what);
@@ -166,7 +172,7 @@ final class TestCluster implements AutoCloseable
             {
                 BETWEEN_BURSTS.idle();
                 calls = 0;
-                burstStartNs = System.nanoTime();
+                burstStartNs = clock.nanoTime();
             }
         }
     }
