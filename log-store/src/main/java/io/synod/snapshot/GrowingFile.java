@@ -121,6 +121,27 @@ final class GrowingFile
         }
     }
 
+    /** Reads a finished snapshot file back, and checks every byte. */
+    void verify(final SnapshotInfo info) throws IOException
+    {
+        final PartCheck check = new PartCheck(name, info);
+        final ByteBuffer part = SnapshotFormat.buffer(SnapshotFormat.MAX_PIECE_LENGTH);
+        try (SnapshotFile finished = storage.open(name))
+        {
+            while (!check.isComplete())
+            {
+                final int count = (int)Math.min(part.capacity(), length - check.offset());
+                FileEnds.readFully(name, finished, check.offset(), part.clear().limit(count));
+                check.partLength(part, count);
+                check.accept(part);
+            }
+        }
+        catch (final IOException e)
+        {
+            throw abandon(e);
+        }
+    }
+
     /** Changes bytes of a finished file, durably. */
     void overwrite(final long offset, final ByteBuffer bytes) throws IOException
     {

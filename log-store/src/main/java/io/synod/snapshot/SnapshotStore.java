@@ -466,8 +466,20 @@ public final class SnapshotStore implements AutoCloseable
         receiving = name;
     }
 
-    /** Gives a complete and durable file its final name, and adds it to the list. */
-    synchronized void publish(final GrowingFile file, final SnapshotInfo info, final FileTable files)
+    /**
+     * Gives a complete and durable file its final name, and adds it to the list. A file that replaces a listed snapshot
+     * of the same slot is verified first, because the log may have been truncated up to that slot.
+     */
+    void publish(final GrowingFile file, final SnapshotInfo info, final FileTable files) throws IOException
+    {
+        if (list().stream().anyMatch(listed -> listed.head().slot() == info.head().slot()))
+        {
+            file.verify(info);
+        }
+        rename(file, info, files);
+    }
+
+    private synchronized void rename(final GrowingFile file, final SnapshotInfo info, final FileTable files)
         throws IOException
     {
         checkWritable();

@@ -36,6 +36,35 @@ final class SnapshotStoreTest
     @TempDir
     private Path directory;
 
+    @Test
+    void aFaultyWriteDoesNotReplaceTheSnapshotOfTheSameSlot() throws IOException
+    {
+        final SnapshotDisk disk = new SnapshotDisk(new Random(1), () -> {});
+        final SnapshotStore store = SnapshotStore.open(disk, true);
+        final SnapshotInfo first = writeAtSlot7(store, 1, () -> {});
+
+        assertThrows(SnapshotDamage.class,
+            () -> writeAtSlot7(store, 2, () -> disk.flip(SnapshotNames.unfinished(7), 100_000, 1)));
+
+        assertEquals(List.of(first.fileName()), disk.list());
+        assertEquals(List.of(first), store.list());
+        store.verify(first);
+
+        final SnapshotInfo third = writeAtSlot7(store, 3, () -> {});
+        assertEquals(List.of(third), store.list());
+    }
+
+    private static SnapshotInfo writeAtSlot7(final SnapshotStore store, final int seed, final Runnable beforeFinish)
+        throws IOException
+    {
+        try (SnapshotWriter writer = store.create(Snapshots.head(7)))
+        {
+            writer.section(0).write(bytes(300_000, seed));
+            beforeFinish.run();
+            return writer.finish();
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 65_523, 65_524, 65_525, 300_000})
     void readsBackEachSection(final int length) throws IOException

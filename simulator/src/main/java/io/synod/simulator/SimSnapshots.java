@@ -264,7 +264,10 @@ final class SimSnapshots extends SimPart
         return retention.restNs();
     }
 
-    /** Sometimes corrupts a new snapshot. At most one snapshot is corrupt at a time. */
+    /**
+     * Sometimes corrupts a new snapshot, as a faulty write would. At most one snapshot is corrupt at a time. One that
+     * replaces a snapshot of the same slot has been read back by now, so its write was not faulty.
+     */
     private void damageNewest()
     {
         final SnapshotInfo newest = store.list().isEmpty() ? null : store.list().get(0);
@@ -272,8 +275,9 @@ final class SimSnapshots extends SimPart
         {
             return;
         }
+        final boolean isReadBack = seenNewest != null && seenNewest.head().slot() == newest.head().slot();
         seenNewest = newest;
-        if (random.chance(0.2) && !disk.hasFlipped())
+        if (random.chance(0.2) && !disk.hasFlipped() && !isReadBack)
         {
             disk.flip(nameOf(newest), (int)newest.length() / 2, 1);
         }
