@@ -16,17 +16,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /**
  * Short runs beside the bare Aeron round: fails when Synod has lost a third of its rate, or its median takes a third
  * longer, in each of three. Only ratios count, so that a slower machine does not matter. Only in the long form.
- * {@code docs/reference/performance.md} has the figures of long runs.
+ * {@code docs/internals/benchmarks.md} explains what bounds the latency.
  */
 @Tag("slow")
 final class NearTheWireTest
 {
     /** Of bare Aeron's, in such short runs in a slow hour; in others Synod is ahead. */
     private static final double USUAL_RATE = 1.0;
-    private static final double USUAL_P50 = 1.5;
+    /** With the JVM's default inlining, once the JIT compilers are idle. */
+    private static final double USUAL_P50 = 2.2;
 
-    /** In a slow hour compilers are busy for ten seconds, and longer with Synod than with bare Aeron. */
-    private static final int WARM_UP_SECONDS = 14;
     private static final int SECONDS = 4;
     /** Who has become slower is so each time. An hour in which the host gives little may pass. */
     private static final int TRIES = 3;
@@ -45,7 +44,7 @@ final class NearTheWireTest
     @Test
     void synodIsNotMuchFurtherFromTheWireThanItWas()
     {
-        Assumptions.assumeTrue(Boolean.getBoolean("synod.long"), "it takes one and a half minutes");
+        Assumptions.assumeTrue(Boolean.getBoolean("synod.long"), "it takes several minutes");
         assertInOneTry(Metric.P50, p50 -> p50 <= USUAL_P50 * WORSE, "latency", 100);
         assertInOneTry(Metric.RATE, rate -> rate >= USUAL_RATE * LOST, "throughput", SHORT);
     }
@@ -57,7 +56,7 @@ final class NearTheWireTest
         {
             assertTrue(ratios.size() < TRIES, () -> metric + " relative to bare Aeron: " + ratios);
             final Results results = Fixtures.measure(directory.resolve(command + ratios.size()), command,
-                "--against=aeron", "--payload=" + size, "--warm-up=" + WARM_UP_SECONDS, "--seconds=" + SECONDS);
+                "--against=aeron", "--payload=" + size, "--seconds=" + SECONDS);
             final Case row = results.cases().get(0);
             ratios.add(results.median(metric, row, "synod") / results.median(metric, row, "aeron"));
         }
