@@ -29,6 +29,8 @@ public final class VirtualThreads
     private static final int MAX_CALLS = 8;
     private static final MethodHandle IS_VIRTUAL = findIsVirtual();
     private static final Executor CALLS = newPool(MAX_CALLS, MAX_CALLS, new LinkedBlockingQueue<>());
+    /** Separate, so that no poll is queued behind the opening of connections. */
+    private static final Executor POLLS = newPool(MAX_CALLS, MAX_CALLS, new LinkedBlockingQueue<>());
     private static final Executor WAITS = newPool(0, Integer.MAX_VALUE, new SynchronousQueue<>());
 
     private VirtualThreads()
@@ -86,6 +88,12 @@ public final class VirtualThreads
         {
             action.run();
         }
+    }
+
+    /** Runs a poll on a separate platform thread. Returns its result, or throws what it throws. */
+    public static boolean poll(final Supplier<Boolean> poll)
+    {
+        return join(CompletableFuture.supplyAsync(poll, POLLS));
     }
 
     /** Starts a wait on a separate platform thread. */

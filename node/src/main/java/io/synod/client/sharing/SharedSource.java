@@ -134,12 +134,23 @@ final class SharedSource implements CommandHandler
             reader.seenFilledNs = lastNs;
             return false;
         }
-        if (!isTaken.compareAndSet(false, true))
+        if (isTaken.get())
         {
             return false;
         }
         filledNs = nowNs;
         reader.seenFilledNs = nowNs;
+        // A poll can block, and a virtual thread would then keep the source from all readers until it has a carrier.
+        return VirtualThreads.isVirtual(Thread.currentThread()) ?
+            VirtualThreads.poll(() -> tryFill(nowNs)) : tryFill(nowNs);
+    }
+
+    private boolean tryFill(final long nowNs)
+    {
+        if (!isTaken.compareAndSet(false, true))
+        {
+            return false;
+        }
         clearIfIdle(nowNs);
         return fillAndRelease() >= BACKLOG_BYTES;
     }
@@ -215,7 +226,7 @@ final class SharedSource implements CommandHandler
         }
         // Ask the source first: commands leave its inbox before they reach the ring.
         final long waitNs = source.beginWait(nowNs);
-        // Do not spin while another thread takes the commands: it may need this core, or this carrier thread.
+        // Do not spin while another thread takes the commands: it may need this core.
         return hasNews(reader) ? 0 : isTaken.get() ? Math.max(waitNs, TAKEN_WAIT_NS) : waitNs;
     }
 
