@@ -160,6 +160,13 @@ final class OutgoingStream implements AutoCloseable
             position() - flow.sentPosition() <= flow.path.windowLength();
     }
 
+    /** The bytes that wait for the media driver; 0 if that is unknown. */
+    long unsentBytes()
+    {
+        final StreamFlow flow = publications.flow();
+        return flow == null ? 0 : position() - flow.sentPosition();
+    }
+
     boolean allowsBulk(final BulkPacer pacer)
     {
         final StreamFlow flow = publications.flow();

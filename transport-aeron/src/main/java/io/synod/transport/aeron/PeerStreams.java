@@ -90,7 +90,8 @@ final class PeerStreams implements AutoCloseable
     {
         return templateId == HeartbeatDecoder.TEMPLATE_ID || templateId == PulseDecoder.TEMPLATE_ID ||
             templateId == ClockDecoder.TEMPLATE_ID ||
-            (templateId == StandingHeartbeatDecoder.TEMPLATE_ID && !flood.add(clock.nanoTime()));
+            (templateId == StandingHeartbeatDecoder.TEMPLATE_ID &&
+            !flood.add(heartbeats.unsentBytes(), clock.nanoTime()));
     }
 
     /** Continues to open the streams if they are not connected. Cheap if they are. */

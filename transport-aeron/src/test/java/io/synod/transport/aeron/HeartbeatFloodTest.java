@@ -16,7 +16,7 @@ final class HeartbeatFloodTest
     {
         for (int i = 0; i < HeartbeatFlood.MAX_PER_PERIOD; i++)
         {
-            assertFalse(flood.add(nowNs));
+            assertFalse(flood.add(0, nowNs));
         }
     }
 
@@ -25,16 +25,25 @@ final class HeartbeatFloodTest
     {
         fill(0);
         fill(PERIOD_NS);
-        assertTrue(flood.add(PERIOD_NS));
-        assertTrue(flood.add(2 * PERIOD_NS));
-        assertFalse(flood.add(3 * PERIOD_NS));
+        assertTrue(flood.add(0, PERIOD_NS));
+        assertTrue(flood.add(0, 2 * PERIOD_NS));
+        assertFalse(flood.add(0, 3 * PERIOD_NS));
+    }
+
+    @Test
+    void aBacklogStartsAFloodThatOutlastsIt()
+    {
+        assertFalse(flood.add(HeartbeatFlood.MAX_UNSENT_BYTES, 0));
+        assertTrue(flood.add(HeartbeatFlood.MAX_UNSENT_BYTES + 1, 0));
+        assertTrue(flood.add(0, PERIOD_NS));
+        assertFalse(flood.add(0, 2 * PERIOD_NS));
     }
 
     @Test
     void aSilenceEndsAFlood()
     {
         fill(0);
-        assertTrue(flood.add(0));
-        assertFalse(flood.add(2 * PERIOD_NS));
+        assertTrue(flood.add(0, 0));
+        assertFalse(flood.add(0, 2 * PERIOD_NS));
     }
 }

@@ -262,20 +262,44 @@ class WideAreaTest
             {
                 offer(200);
             }
-            sender.poll(this::onFrame, Member.LIMIT);
-            senderDriver.doWork();
-            for (long ns = 0; ns < stepNs; ns += 2 * TICK_NS)
-            {
-                clock.advance(2 * TICK_NS);
-                link.poll(clock.nanoTime());
-                receiverDriver.doWork();
-                receive();
-            }
-            longestSilenceNs = Math.max(longestSilenceNs, clock.nanoTime() - heardNs);
+            longStep(stepNs);
         }
         final long roundTripNs = sender.links().get(0).roundTripNs();
         assertTrue(roundTripNs <= 3 * stepNs, "a round trip of " + roundTripNs + " ns");
         assertAliveAndInOrder();
+    }
+
+    @Test
+    void theStandingHeartbeatsOfAStarvedSenderDoNotDelayItsOtherHeartbeats()
+    {
+        shape(20, 0, 1000);
+        label(StandingHeartbeatEncoder.TEMPLATE_ID);
+        senderDriver.busy(true);
+        final long stepNs = TimeUnit.MILLISECONDS.toNanos(500);
+        for (int step = 0; step < 20; step++)
+        {
+            for (int log = 0; log < 60; log++)
+            {
+                offer(HEARTBEAT_LENGTH);
+            }
+            assertTrue(sender.offer(1, heartbeat, HEARTBEAT_LENGTH, heartbeat, 0, 0));
+            longStep(stepNs);
+            assertTrue(longestSilenceNs < 2 * stepNs, longestSilenceNs + " ns without a heartbeat");
+        }
+    }
+
+    private void longStep(final long stepNs)
+    {
+        sender.poll(this::onFrame, Member.LIMIT);
+        senderDriver.doWork();
+        for (long ns = 0; ns < stepNs; ns += 2 * TICK_NS)
+        {
+            clock.advance(2 * TICK_NS);
+            link.poll(clock.nanoTime());
+            receiverDriver.doWork();
+            receive();
+        }
+        longestSilenceNs = Math.max(longestSilenceNs, clock.nanoTime() - heardNs);
     }
 
     @ParameterizedTest(name = "{0} ms, {1} Mbit/s")
