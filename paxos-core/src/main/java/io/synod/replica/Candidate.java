@@ -166,7 +166,7 @@ final class Candidate extends ReplicaPart
     /** Advances the campaign. Check {@link #hasWon} and {@link #hasFailed} afterwards. */
     int work()
     {
-        if (step.nowNs() - campaign.progressNs() >= timeoutNs())
+        if (step.nowNs() - campaign.progressNs() >= timeoutNs() + links.graceNs(membership.voters()))
         {
             campaign.end();
             return 1;

@@ -211,7 +211,7 @@ final class Heartbeats extends ReplicaPart
         {
             fillLog(peer);
             heartbeat.link(step.nowNs(), times.echoNs(peer, step.nowNs()), sendingLength(peer));
-            final boolean isNeeded = standing == null || isNeededBy(peer);
+            final boolean isNeeded = standing == null || isNeededBy(peer) && !standing.delaysResend(peer, step.nowNs());
             if (!isNeeded || sendTo(peer))
             {
                 due = MemberSet.without(due, peer);

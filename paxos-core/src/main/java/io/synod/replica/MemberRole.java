@@ -65,7 +65,9 @@ final class MemberRole extends ReplicaPart
 
     boolean isDiskStalled()
     {
-        return diskWatch.isStalled(step.nowNs());
+        // An overload delays the thread that syncs, too.
+        return diskWatch.isStalled(step.nowNs()) &&
+            diskWatch.isStalled(step.nowNs() - links.graceNs(membership.voters()));
     }
 
     /**
@@ -178,7 +180,7 @@ final class MemberRole extends ReplicaPart
 
     private int workFollower(final boolean mayCampaign)
     {
-        if (diskWatch.isStalled(step.nowNs()) || leader.abstention.isActive())
+        if (isDiskStalled() || leader.abstention.isActive())
         {
             return 0;
         }
@@ -213,7 +215,7 @@ final class MemberRole extends ReplicaPart
 
     private int workLeader()
     {
-        final boolean isDiskStalled = diskWatch.isStalled(step.nowNs());
+        final boolean isDiskStalled = isDiskStalled();
         if (isDiskStalled || elector.adviseLeader(step.nowNs()) == Elector.Advice.STEP_DOWN ||
             leader.checkBlocksChange())
         {

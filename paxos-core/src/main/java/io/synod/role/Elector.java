@@ -265,7 +265,7 @@ public final class Elector
             // Skip only the delay, not the checks above: another leader may have been elected by now.
             return Advice.CAMPAIGN;
         }
-        if (nowNs < deferredUntilNs)
+        if (nowNs < deferredUntilNs + links.graceNs(deferredTo))
         {
             dueNs = NOT_DUE;
             return Advice.NOTHING;

@@ -104,6 +104,17 @@ public final class Links
         graceNs[peer] = ns;
     }
 
+    /** The longest {@link Grace} of a {@link MemberSet}. It is 0 unless a node with many logs is overloaded. */
+    public long graceNs(final long peers)
+    {
+        long longestNs = 0;
+        for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
+        {
+            longestNs = Math.max(longestNs, graceNs[peer]);
+        }
+        return longestNs;
+    }
+
     /**
      * Keeps a pause of this member from counting as silence of its peers. Only one pause is excused per peer until that
      * peer is heard again. Otherwise a member that pauses often would never detect a failure. The peers in {@code

@@ -15,6 +15,7 @@ final class StandingLink
     private long serial;
     /** A heartbeat that echoes this serial or a later one was sent after the last call to {@link #doubt}. */
     private long doubtedSerial;
+    private long sentSerial;
     private long peersSerial;
     private boolean isEchoed;
     private boolean isAsked;
@@ -73,6 +74,13 @@ final class StandingLink
     {
         isAsked = false;
         sentNs = nowNs;
+        sentSerial = serial;
+    }
+
+    /** Whether the next heartbeat would only repeat the last one, in case that was lost. */
+    boolean isResend()
+    {
+        return sentSerial == serial && !isAsked;
     }
 
     /** Whether the peer is known to have the current content. */

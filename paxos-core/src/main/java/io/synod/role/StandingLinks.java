@@ -14,6 +14,8 @@ import io.synod.protocol.MemberSet;
 @Internal
 public final class StandingLinks
 {
+    private static final int RESENDS_PER_GRACE = 4;
+
     private final Pulses pulses;
     private final CampaignLimit campaigns;
     private final int logId;
@@ -154,6 +156,15 @@ public final class StandingLinks
         link.update(heartbeat);
         link.stamp(heartbeat);
         return pulses.isHeard(peer) && (!link.isEchoed() || link.isAsked());
+    }
+
+    /**
+     * Whether the heartbeat that was just stamped must wait. During an overload, a missing echo is probably only late,
+     * and the resends of hundreds of logs would delay it further.
+     */
+    public boolean delaysResend(final int peer, final long nowNs)
+    {
+        return links[peer].isResend() && nowNs - links[peer].sentNs < pulses.graceNs(peer) / RESENDS_PER_GRACE;
     }
 
     public void onSent(final int peer, final long nowNs)

@@ -19,10 +19,31 @@ final class IdleMutants
     private static final String REST = "replica/IdleDeadline.java";
     private static final String TASK = "logs/SleepingTask.java";
     private static final String REPLICAS = "logs/SleepingReplicas.java";
+    private static final String OVERLOAD = "idle-logs.md, overload";
     /** The rare seeds have their schedules only if fetched entries that arrive early are dropped, which is safe. */
     private static final String EARLY = "role/EarlyEntries.java";
     private static final String KEEPS_EARLY = "MAX_BYTES = 256 << 10;";
     private static final String DROPS_EARLY = "MAX_BYTES = 0;";
+
+    static final List<Mutant> OF_OVERLOAD = List.of(
+        Mutant.of("An overloaded candidate gives up as early as usual", OVERLOAD, "replica/Candidate.java",
+            " + links.graceNs(membership.voters())",
+            ""),
+        Mutant.of("An overloaded follower competes with its candidate", OVERLOAD, "role/Elector.java",
+            " + links.graceNs(deferredTo)",
+            ""),
+        Mutant.of("An overloaded leader blames its disk", OVERLOAD, "replica/MemberRole.java",
+            " - links.graceNs(membership.voters())",
+            ""),
+        Mutant.of("An overloaded node resends heartbeats as often as usual", OVERLOAD, HEARTBEATS,
+            " && !standing.delaysResend(peer, step.nowNs())",
+            ""),
+        Mutant.of("An overloaded node delays a changed heartbeat", OVERLOAD, LINK,
+            "sentSerial == serial && ",
+            ""),
+        Mutant.of("An overloaded node delays an echo", OVERLOAD, LINK,
+            " && !isAsked",
+            ""));
 
     static final List<Mutant> ALL = List.of(
         Mutant.of("A silent node wakes no replica", "V11", PULSES,

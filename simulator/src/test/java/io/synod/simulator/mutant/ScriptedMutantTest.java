@@ -14,6 +14,7 @@ import io.synod.scripts.HeldCommandsTest;
 import io.synod.scripts.InstalledSnapshotTest;
 import io.synod.scripts.JournalReserveTest;
 import io.synod.scripts.LostHeaderTest;
+import io.synod.scripts.OverloadTest;
 import io.synod.scripts.PeerCursorScript;
 import io.synod.scripts.PeerGateTest;
 
@@ -94,6 +95,7 @@ final class ScriptedMutantTest
             MutantGroup.of(LostHeaderTest.class, LostHeaderMutants.ALL, 1),
             MutantGroup.of(HeldCommandsTest.class, HOLDS, 1),
             MutantGroup.of(ClusterClockTest.class, ClockMutants.OF_DOUBTS, 1),
+            MutantGroup.of(OverloadTest.class, IdleMutants.OF_OVERLOAD, 1),
             MutantGroup.of(JournalReserveTest.class, List.of(FullDiskMutants.GREEDY_PROMISES), 1),
             MutantGroup.of(InstalledSnapshotTest.class, List.of(RetentionMutants.UNMOVED_CHAIN), 1),
             MutantGroup.of(PeerCursorScript.class, List.of(RETURNING_PEER), 1),
