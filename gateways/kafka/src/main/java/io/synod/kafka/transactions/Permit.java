@@ -16,17 +16,22 @@ import io.synod.topics.transactional.TransactionKeys;
 /**
  * What a gateway has read about a transactional id, just before it appends the id's batches.
  *
- * @param found   null if the id is unknown.
+ * @param found   null if the id is unknown, or a restore has fenced its producer.
  * @param askedNs when the read began.
  */
 public record Permit(StoredTransaction found, long askedNs)
 {
-    /** Reads the id's state linearizably. */
+    /**
+     * Reads the id's state linearizably. A record from before the store's last restore does not count: its producer is
+     * fenced, but the coordinator may store that only at the producer's next request.
+     */
     public static CompletableFuture<Permit> read(final Store store, final String id, final long nowNs)
     {
         return store.get(TransactionKeys.OPEN + id)
             .thenCompose(open -> open.isPresent() ? CompletableFuture.completedFuture(open) :
                 store.get(TransactionKeys.IDLE + id))
+            .thenCombine(
+                store.capacity(), (key, capacity) -> key.filter(each -> each.revision() > capacity.restoredAt()))
             .thenApply(key -> new Permit(key.map(each -> StoredTransaction.decode(each.value())).orElse(null), nowNs));
     }
 

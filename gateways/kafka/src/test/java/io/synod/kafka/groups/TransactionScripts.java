@@ -68,6 +68,7 @@ public final class TransactionScripts
         Map.entry("a deposed coordinator fences nobody", TransactionScripts::deposedCoordinator),
         Map.entry("a deposed coordinator aborts nothing", TransactionScripts::deposedSearch),
         Map.entry("a restored transaction ends where it was lost", TransactionScripts::lostPartitionList),
+        Map.entry("a restore fences a producer in its partitions too", TransactionScripts::batchAfterRestore),
         Map.entry("a lost transaction's late batch is aborted", TransactionScripts::lateBatchAfterSearch),
         Map.entry("a restored commit does not move its group back", TransactionScripts::restoredCommit),
         Map.entry("a marker that is cut off is replaced", TransactionScripts::lostMarker),
@@ -263,6 +264,17 @@ public final class TransactionScripts
             act(() -> noted = host.lastSequence(GatewayStore.LOG_NAME)), add(1),
             produce(1, NONE), stop(0, 40_000), act(() -> topic.restoreStore(host, noted)), act(this::failOver),
             expect(INVALID_PRODUCER_ID_MAPPING, () -> producer.end(true)), sleep(20_000), outcome(1, false));
+    }
+
+    /** No coordinator has stored the fence yet. The store has lost the whole transaction, a partition, or nothing. */
+    private Step batchAfterRestore()
+    {
+        final Step backUp = act(() -> noted = host.lastSequence(GatewayStore.LOG_NAME));
+        final List<Step> cases = List.of(steps(backUp, add(1)), steps(add(0), backUp, add(1)), steps(add(1), backUp));
+        return steps(cases.stream().map(before -> steps(act(() -> producer = ProducerRequests.of(ID, TIMEOUT_MS)),
+            init(), before, act(() -> topic.restoreStore(host, noted)), act(this::failOver),
+            produce(1, INVALID_PRODUCER_ID_MAPPING), sleep(5000), produce(1, INVALID_PRODUCER_ID_MAPPING)))
+            .toArray(Step[]::new));
     }
 
     /** A gateway appends the first batch after the store has lost its transaction, and after the search for that. */

@@ -121,6 +121,8 @@ class KafkaTransactionMutantTest
             "A batch joins a transaction that is ending", STEPS, PERMIT, "found.state() == State.ONGOING", "true"),
         Mutant.of("A batch needs no AddPartitionsToTxn", STEPS, PERMIT, "found.part(logId)",
             "found.partitions().stream().findAny()"),
+        Mutant.of("A permit ignores the store's restore", RESTORES, PERMIT, "each.revision() > capacity.restoredAt()",
+            "true"),
         Mutant.of("A permit outlives its fence", LATE, PERMIT, "nowNs - askedNs < Fences.PERMIT.toNanos()", "true"),
         Mutant.of("A marker waits forever for space for its fence", LATE, FENCES, "reason != Reason.LIMIT_REACHED",
             "true"),
