@@ -18,6 +18,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import io.etcd.jetcd.api.LeaseGrantRequest;
+import io.etcd.jetcd.api.LeaseGrpc;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.WatchGrpc;
@@ -255,8 +257,7 @@ class LostMemberTest
             {
                 leases.add(new JetcdLease(members.stream().map(GatewayProcess::port).toList()));
             }
-            callers.get(1).call("Lease/LeaseGrant TTL: 600 ID: 6");
-            callers.get(1).call("Lock/Lock name: \"own\" lease: 6");
+            callers.get(1).callAll("Lock/Lock name: \"own\" lease: " + grant(callers.get(1)));
             final CompletableFuture<String> withoutLease =
                 post(members.get(0).port(), "lock/lock", "{\"name\":\"b3du\"}");
             awaitLine(callers.get(1), "own", 2);
@@ -289,18 +290,15 @@ class LostMemberTest
         final List<Integer> running = running();
         final int port = members.get(running.get(0)).port();
         final Caller caller = callers.get(running.get(0));
-        caller.call("Lease/LeaseGrant TTL: 600 ID: 7");
-        caller.call("Lease/LeaseGrant TTL: 600 ID: 8");
-        caller.call("Lock/Lock name: \"cut\" lease: 7");
-        caller.call("KV/Put key: \"cut0\"");
-        caller.call("Lease/LeaseGrant TTL: 600 ID: 9");
+        final long holder = grant(caller);
+        caller.callAll("Lock/Lock name: \"cut\" lease: " + holder, "KV/Put key: \"cut0\"");
         final CompletableFuture<String> watch = watchThatNeedsALeader(caller);
         final List<CompletableFuture<String>> waiting = new ArrayList<>();
         final SynodClient client = SynodClient.connect(ClientConfig.defaults(members.get(0).members()));
         final EtcdGateway withoutMember =
             EtcdGateway.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), client);
-        waiting.add(post(port, "lock/lock", "{\"name\":\"Y3V0\",\"lease\":8}"));
-        waiting.add(post(withoutMember.port(), "lock/lock", "{\"name\":\"Y3V0\",\"lease\":9}"));
+        waiting.add(post(port, "lock/lock", "{\"name\":\"Y3V0\",\"lease\":" + grant(caller) + "}"));
+        waiting.add(post(withoutMember.port(), "lock/lock", "{\"name\":\"Y3V0\",\"lease\":" + grant(caller) + "}"));
         awaitLine(caller, "cut", 3);
         for (final int member : running.subList(1, running.size()))
         {
@@ -309,10 +307,10 @@ class LostMemberTest
         final String noLeader = "etcdserver: no leader";
         await("it says that it has no leader", () -> ask(caller, "Maintenance/Status").contains(noLeader));
 
-        waiting.add(post(port, "lock/lock", "{\"name\":\"b3RoZXI=\",\"lease\":7}"));
-        waiting.add(post(port, "election/campaign", "{\"name\":\"b3RoZXI=\",\"lease\":7}"));
+        waiting.add(post(port, "lock/lock", "{\"name\":\"b3RoZXI=\",\"lease\":" + holder + "}"));
+        waiting.add(post(port, "election/campaign", "{\"name\":\"b3RoZXI=\",\"lease\":" + holder + "}"));
         waiting.add(post(port, "election/observe", "{\"name\":\"b3RoZXI=\"}"));
-        waiting.add(post(port, "lease/keepalive", "{\"ID\":7}"));
+        waiting.add(post(port, "lease/keepalive", "{\"ID\":" + holder + "}"));
         assertEquals("{\"health\":\"false\"}", HttpClient.newHttpClient().send(HttpRequest.newBuilder(
             URI.create("http://127.0.0.1:" + port + "/health")).timeout(Duration.ofSeconds(30)).build(),
             HttpResponse.BodyHandlers.ofString()).body());
@@ -329,6 +327,13 @@ class LostMemberTest
         }
         withoutMember.close();
         client.close();
+    }
+
+    /** The store chooses the id, because a lease of an earlier test may still have any fixed one. */
+    private static long grant(final Caller caller)
+    {
+        return LeaseGrpc.newBlockingStub(caller.channel())
+            .leaseGrant(LeaseGrantRequest.newBuilder().setTTL(600).build()).getID();
     }
 
     private void awaitLine(final Caller caller, final String lock, final int length)
