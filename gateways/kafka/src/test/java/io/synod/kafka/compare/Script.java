@@ -104,6 +104,8 @@ final class Script
     }
 
     private final List<Call> calls = new ArrayList<>();
+    /** How many partitions each topic had when it was created. */
+    private final Map<String, Integer> firstPartitions = new HashMap<>();
     private final Map<String, Integer> partitions = new HashMap<>();
     private final Map<String, Integer> sequences = new HashMap<>();
     private final Map<String, ProduceRequestData> lastIdempotent = new HashMap<>();
@@ -219,6 +221,7 @@ final class Script
             final short error = call(request, CreateTopicsResponseData.class, 0).topics().iterator().next().errorCode();
             if (error == 0 && !request.validateOnly())
             {
+                firstPartitions.put(topic, count);
                 partitions.put(topic, count);
             }
         }
@@ -328,14 +331,25 @@ final class Script
                 .setGenerationId(claimed.generation), HeartbeatResponseData.class, 0);
             case 3 -> leave(group, claimed);
             case 4, 5, 6 -> commit(group, topic, claimed);
-            case 7, 8 -> call(new OffsetFetchRequestData().setGroupId(group).setTopics(
-                List.of(new OffsetFetchRequestTopic().setName(topic).setPartitionIndexes(List.of(0, 1)))),
-                OffsetFetchResponseData.class, 0, 7);
+            case 7, 8 -> fetchOffsets(group, topic);
             case 9 -> call(
                 new DescribeGroupsRequestData().setGroups(List.of(group)), DescribeGroupsResponseData.class, 0);
             case 10 -> call(new ListGroupsRequestData(), ListGroupsResponseData.class, 0);
             default -> call(
                 new DeleteGroupsRequestData().setGroupsNames(List.of(group)), DeleteGroupsResponseData.class, 0);
+        }
+    }
+
+    /** The offset in an added partition gets a path of its own, so that only it may differ. */
+    private void fetchOffsets(final String group, final String topic) throws Exception
+    {
+        call(new OffsetFetchRequestData().setGroupId(group).setTopics(
+            List.of(new OffsetFetchRequestTopic().setName(topic).setPartitionIndexes(List.of(0, 1)))),
+            OffsetFetchResponseData.class, 0, 7);
+        if (firstPartitions.getOrDefault(topic, 0) == 1 && partitions.get(topic) > 1)
+        {
+            final Map<String, String> fields = calls.get(calls.size() - 1).fields();
+            fields.put("addedPartition.committedOffset", fields.remove("topics[0].partitions[1].committedOffset"));
         }
     }
 
