@@ -15,6 +15,8 @@ final class DigestSender
     private static final int WINDOW = StateDigests.MAX_DIGESTS;
     /** How many of the latest samples a peer gets again when it asks. */
     private static final int REPEATED_SAMPLES = 3;
+    /** The most messages of digests that are sent at once, so that a backlog cannot crowd out a sample. */
+    private static final int MAX_BURST = 16;
 
     private final DigestHistory history;
     private final StateSamples samples;
@@ -42,8 +44,25 @@ final class DigestSender
         sentSequence = sequence - 1;
     }
 
-    /** Sends the digests of commands once there is a full message of them, or if the log is idle. */
+    /**
+     * Sends the digests of commands once there is a full message of them, if the log is idle, or ahead of a sample.
+     * A sample that overtook them would stop a diverged peer before it knows which command differs.
+     */
     int sendDigests(final boolean isIdle)
+    {
+        if (nextSample >= samples.limit())
+        {
+            return sendWindow(isIdle);
+        }
+        int sent = 0;
+        while (sent < MAX_BURST && sendWindow(true) > 0)
+        {
+            sent++;
+        }
+        return sent;
+    }
+
+    private int sendWindow(final boolean mayBePartial)
     {
         final long last = history.lastSequence();
         if (last <= sentSequence)
@@ -51,7 +70,7 @@ final class DigestSender
             return 0;
         }
         final long nextFull = (sentSequence / WINDOW + 1) * WINDOW;
-        if (nextFull > last && !isIdle)
+        if (nextFull > last && !mayBePartial)
         {
             return 0;
         }

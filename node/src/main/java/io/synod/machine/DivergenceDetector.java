@@ -122,12 +122,12 @@ public final class DivergenceDetector
         }
     }
 
-    private int votesForCommand(final long sequence, final long digest)
+    private long votesForCommand(final long sequence, final long digest)
     {
-        int votes = 0;
+        long votes = MemberSet.EMPTY;
         for (int id = MemberSet.first(known); id != MemberSet.NOBODY; id = MemberSet.next(known, id))
         {
-            votes += peers[id].has(sequence) && peers[id].digest(sequence) == digest ? 1 : 0;
+            votes = peers[id].has(sequence) && peers[id].digest(sequence) == digest ? MemberSet.with(votes, id) : votes;
         }
         return votes;
     }
@@ -181,27 +181,33 @@ public final class DivergenceDetector
         }
     }
 
-    private int votesForSample(final long slot, final long key, final long digest)
+    private long votesForSample(final long slot, final long key, final long digest)
     {
-        int votes = 0;
+        long votes = MemberSet.EMPTY;
         for (int id = MemberSet.first(known); id != MemberSet.NOBODY; id = MemberSet.next(known, id))
         {
             final StateSample sample = peers[id].samples.find(slot);
-            votes += sample != null && sample.has(key, digest) ? 1 : 0;
+            votes = sample != null && sample.has(key, digest) ? MemberSet.with(votes, id) : votes;
         }
         return votes;
     }
 
-    /** Called with the number of peers that agree with each other, but not with this member. */
-    private void onVotes(final int votes, final long sequence)
+    /** Called with the set of peers that agree with each other, but not with this member. */
+    private void onVotes(final long votes, final long sequence)
     {
-        if (votes >= majority && (outvotedAt == NONE || sequence < outvotedAt))
+        if (MemberSet.size(votes) < majority)
         {
-            outvotedAt = sequence;
+            return;
+        }
+        outvotedAt = outvotedAt == NONE ? sequence : Math.min(outvotedAt, sequence);
+        // One peer's digests are enough to locate the cause. The others may not have sent theirs.
+        for (int id = MemberSet.first(votes); id != MemberSet.NOBODY; id = MemberSet.next(votes, id))
+        {
+            outvotedAt = peers[id].differs() ? Math.min(outvotedAt, peers[id].differsFrom) : outvotedAt;
         }
     }
 
-    /** The first command after which a majority is known to have another state, or {@link #NONE}. */
+    /** If a majority has another state, the first command after which one of them differs; otherwise {@link #NONE}. */
     public long outvotedAt()
     {
         return outvotedAt;

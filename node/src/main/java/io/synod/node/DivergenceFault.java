@@ -18,7 +18,8 @@ public final class DivergenceFault extends RuntimeException implements SynodFail
     DivergenceFault(final int memberId, final long sequence, final String what)
     {
         super("member " + memberId + " has diverged by command " + sequence + ": " + what +
-            ". Read that command with: synod tail --from " + sequence + " --limit 1");
+            ". The cause is usually that command, but can be earlier. Read that command with: " +
+            "synod tail --from " + sequence + " --limit 1");
         this.memberId = memberId;
         this.sequence = sequence;
     }

@@ -104,6 +104,30 @@ final class DivergenceDetectorTest
     }
 
     @Test
+    void namesTheCommandAlthoughOnlyOnePeerHasSentItsDigest()
+    {
+        own.samples().at(9, 3).put(1, 23);
+        detector.onSample(0, 7, 9, 3, 1, 13);
+        detector.onSample(1, 7, 9, 3, 1, 13);
+        detector.onDigests(0, 3, new long[] {21, 12, 13}, 3);
+
+        assertEquals(2, outvotedAt());
+    }
+
+    @Test
+    void doesNotNameTheCommandAtWhichAPeerOutsideTheMajorityDiverged()
+    {
+        detector.members(MemberSet.ofFirst(5));
+        detector.onDigests(0, 3, OF_PEERS, 3);
+        for (final int peer : new int[] {1, 3, 4})
+        {
+            detector.onDigests(peer, 3, new long[] {21, 22, 33}, 3);
+        }
+
+        assertEquals(3, outvotedAt());
+    }
+
+    @Test
     void stopsByTheFirstCommandThatDiffers()
     {
         detector.onDigests(0, 3, OF_PEERS, 3);
@@ -115,7 +139,7 @@ final class DivergenceDetectorTest
     @Test
     void stopsByALaterCommandIfItMissedTheDigestsOfTheFirst()
     {
-        detector.onDigests(0, 3, OF_PEERS, 3);
+        detector.onDigests(0, 3, new long[] {12, 13}, 2);
         detector.onDigests(1, 3, new long[] {12, 13}, 2);
 
         assertEquals(2, outvotedAt());

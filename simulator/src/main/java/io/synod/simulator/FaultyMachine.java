@@ -30,6 +30,8 @@ final class FaultyMachine implements ReplicatedStateMachine
     /** The corruption that the first command or timer from {@link #corruptFromNs} on causes. */
     long laterCorruption;
     long corruptFromNs = Long.MAX_VALUE;
+    /** The sequence of the last command that found the state correct. */
+    long lastOnCorrectState;
 
     static boolean isCorrupt(final byte[] answer)
     {
@@ -45,6 +47,7 @@ final class FaultyMachine implements ReplicatedStateMachine
     @Override
     public void onCommand(final Command command, final Reply reply)
     {
+        lastOnCorrectState = corruption == 0 ? command.sequence() : lastOnCorrectState;
         change(command.timeNs());
         if (command.buffer().getByte(command.offset()) == TICK)
         {

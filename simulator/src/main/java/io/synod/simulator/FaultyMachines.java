@@ -17,6 +17,8 @@ final class FaultyMachines implements MachineSource
     long corruptAtStart = MemberSet.EMPTY;
     /** The members that have stopped because a majority has outvoted them. */
     long outvoted = MemberSet.EMPTY;
+    /** Whether the last of them has named the last command that found its state correct. */
+    boolean isCauseNamed;
 
     FaultyMachines(final int count)
     {
@@ -29,14 +31,11 @@ final class FaultyMachines implements MachineSource
         machines[memberId].corruption = 1L + memberId;
     }
 
-    /** Makes all members diverge at the same entry: the first with a command or timer from this replicated time on. */
-    void corruptAllFrom(final long timeNs)
+    /** Makes a member diverge at the first command or timer from this replicated time on. */
+    void corruptFrom(final int memberId, final long timeNs)
     {
-        for (int memberId = 0; memberId < machines.length; memberId++)
-        {
-            machines[memberId].laterCorruption = 1L + memberId;
-            machines[memberId].corruptFromNs = timeNs;
-        }
+        machines[memberId].laterCorruption = 1L + memberId;
+        machines[memberId].corruptFromNs = timeNs;
     }
 
     @Override
@@ -71,6 +70,7 @@ final class FaultyMachines implements MachineSource
             return violation;
         }
         outvoted = MemberSet.with(outvoted, memberId);
+        isCauseNamed = violation.getMessage().contains("command " + machines[memberId].lastOnCorrectState + ";");
         return new CrashNow();
     }
 }

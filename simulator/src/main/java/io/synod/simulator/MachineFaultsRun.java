@@ -14,7 +14,7 @@ import io.synod.simulator.check.Violation;
 /**
  * A run in which state machines block, fall behind and diverge. It begins with crashes and network faults, during which
  * correct members must not be reported. Then it heals the cluster, and injects one fault of the state machines after
- * the other, in a busy or an idle log. The invariants {@code H1} to {@code H6} are in {@code
+ * the other, in a busy or an idle log. The invariants {@code H1} to {@code H7} are in {@code
  * docs/internals/machine-health.md}.
  */
 @Internal
@@ -72,12 +72,13 @@ public final class MachineFaultsRun
         for (int episode = 0; episode < EPISODES; episode++)
         {
             settle();
-            switch (random.between(0, 4))
+            switch (random.between(0, 5))
             {
                 case 0 -> stallLeader();
                 case 1 -> blockAll();
                 case 2 -> corruptOne();
                 case 3 -> corruptWhileCutOff();
+                case 4 -> corruptByCommand();
                 default -> restartCorrupt();
             }
         }
@@ -138,6 +139,18 @@ public final class MachineFaultsRun
         awaitOutvoted(victim);
     }
 
+    private void corruptByCommand()
+    {
+        cluster.network.isOrdered = true;
+        client.load = SimProber.Load.COMMANDS;
+        cluster.events.runFor(random.between(SECOND_NS, 2 * SECOND_NS));
+        final int victim = otherThan(MemberSet.NOBODY);
+        machines.corruptFrom(victim, leader().replica().timeNs() + 1);
+        awaitOutvoted(victim);
+        Violation.check(machines.isCauseNamed, "H7", "member {} does not name the command that corrupted it", victim);
+        cluster.network.isOrdered = false;
+    }
+
     /** The samples that a member sends while it is cut off are lost. */
     private void corruptWhileCutOff()
     {
@@ -178,7 +191,8 @@ public final class MachineFaultsRun
     {
         if (startAnyLoad())
         {
-            machines.corruptAllFrom(leader().replica().timeNs() + 1);
+            final long timeNs = leader().replica().timeNs() + 1;
+            cluster.members.forEach(member -> machines.corruptFrom(member.memberId, timeNs));
         }
         else
         {
