@@ -17,8 +17,8 @@ final class FaultyMachines implements MachineSource
     long corruptAtStart = MemberSet.EMPTY;
     /** The members that have stopped because a majority has outvoted them. */
     long outvoted = MemberSet.EMPTY;
-    /** Whether the last of them has named the last command that found its state correct. */
-    boolean isCauseNamed;
+    /** The last command that found the state correct, on the last of them. */
+    long lastOnCorrectState;
 
     FaultyMachines(final int count)
     {
@@ -70,7 +70,7 @@ final class FaultyMachines implements MachineSource
             return violation;
         }
         outvoted = MemberSet.with(outvoted, memberId);
-        isCauseNamed = violation.getMessage().contains("command " + machines[memberId].lastOnCorrectState + ";");
+        lastOnCorrectState = machines[memberId].lastOnCorrectState;
         return new CrashNow();
     }
 }

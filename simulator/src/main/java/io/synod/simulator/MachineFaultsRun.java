@@ -147,7 +147,9 @@ public final class MachineFaultsRun
         final int victim = otherThan(MemberSet.NOBODY);
         machines.corruptFrom(victim, leader().replica().timeNs() + 1);
         awaitOutvoted(victim);
-        Violation.check(machines.isCauseNamed, "H7", "member {} does not name the command that corrupted it", victim);
+        final long named = cluster.member(victim).divergedAt;
+        Violation.check(named == machines.lastOnCorrectState, "H7",
+            "a member names command {}, although command {} corrupted it", named, machines.lastOnCorrectState);
         cluster.network.isOrdered = false;
     }
 

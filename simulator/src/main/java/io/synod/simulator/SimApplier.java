@@ -69,14 +69,17 @@ final class SimApplier implements MemberServices
         mailbox.activateAutomatically(source.isActivationAutomatic(member.memberId));
         mailbox.limit().use(machine.limit());
         mailbox.limit().onClusterVersion(FrameHeaderDecoder.SCHEMA_VERSION);
-        applier = new ApplierAgent(log, machine, mailbox, () -> publishedThrough, sequence -> {}, this::diverged,
+        applier = new ApplierAgent(log, machine, mailbox, () -> publishedThrough, sequence -> {},
+            (memberId, sequence, effect) -> diverged(member, memberId, sequence, effect),
             member.memberId, member.options.limits().rememberedRequests(), SkipList.empty(), member.snapshots.store(),
             member.clock::localNs);
         applier.onStart();
     }
 
-    private RuntimeException diverged(final int memberId, final long sequence, final String effect)
+    private RuntimeException diverged(
+        final SimMember reporter, final int memberId, final long sequence, final String effect)
     {
+        reporter.divergedAt = sequence;
         final Violation violation =
             new Violation("I20", "states differ: member " + memberId + ", command " + sequence + "; " + effect);
         return memberId == replica.memberId() ? source.onOutvoted(memberId, violation) : violation;

@@ -49,6 +49,8 @@ final class SimMember extends SimPart
     private final WrongClocks clocks;
     final LeaderWatch leaderWatch;
     final SimClientService clientSide;
+    /** The command that this member named when it last reported different states. */
+    long divergedAt;
 
     /** The node that runs this member as a task; null if the member has its own machine. */
     private final SimNode node;
