@@ -397,6 +397,16 @@ public final class Members
         return memberOf[memberId].stuckMethod;
     }
 
+    /** Commands show that a member is running, although they may delay its responses to keep-alives. */
+    void onCommands(final int memberId)
+    {
+        final KnownMember member = find(memberId);
+        if (member != null)
+        {
+            member.heardNs = nowNs;
+        }
+    }
+
     void onAnswerPart(final int memberId)
     {
         final KnownMember member = find(memberId);

@@ -190,12 +190,12 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
 
     /**
      * Doubles the timeout, until the subscription has caught up, if an attempt gets commands after it has timed out. On
-     * the stream that subscriptions with credit share, each abandoned attempt delays the others. With a fixed timeout,
-     * they would make each other time out forever.
+     * a slow link or CPU, the commands of each abandoned attempt delay the next attempt, and other subscriptions. With
+     * a fixed timeout, they would all time out forever.
      */
     private void backOffIfLate(final long subscription)
     {
-        if (subscription > lateId && subscription <= timedOutId && links.creditWindow() > 0)
+        if (subscription > lateId && subscription <= timedOutId)
         {
             lateId = subscription;
             backoff = Math.min(MAX_BACKOFF, backoff + 1);
@@ -276,6 +276,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
             return true;
         }
         heardNs = nowNs;
+        members.onCommands(memberId);
         damagedAt = MemberSet.without(damagedAt, memberId);
         if (part.firstSequence() > nextSequence)
         {

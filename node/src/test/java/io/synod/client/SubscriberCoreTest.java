@@ -8,6 +8,8 @@ import java.util.Map;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.synod.protocol.Entry;
 import io.synod.testkit.Entries;
@@ -103,10 +105,11 @@ final class SubscriberCoreTest
         assertEquals(List.of(1L, 2L), read);
     }
 
-    @Test
-    void waitsLongerWhileASharedStreamDelaysItsCommands()
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void waitsLongerWhileItsCommandsAreLate(final int creditWindow)
     {
-        said.creditWindow = 1;
+        said.creditWindow = creditWindow;
         final long timeoutNs = ClientTimes.defaults().memberTimeoutNs();
         final MemberState ahead = new MemberState().leader(256, false).limits(1, 64, 4).log(2, 2, false);
         // The commands of an attempt take five timeouts. Attempts alternate between the members.
@@ -133,6 +136,19 @@ final class SubscriberCoreTest
 
         pass(timeoutNs, ALL);
         assertFalse(core.isServed(), "once it has caught up, it leaves a silent member after one timeout");
+    }
+
+    @Test
+    void staysWithAMemberWhoseCommandsDelayItsResponses()
+    {
+        for (final EntryPart part : List.of(head(FIRST), tail(FIRST), head(SECOND), tail(SECOND)))
+        {
+            pass(ClientTimes.defaults().memberTimeoutNs() / 2, ALL);
+            serve(1);
+            core.onCommands(0, 1, part);
+        }
+
+        assertEquals(List.of(1L, 2L, 3L, 4L), read);
     }
 
     @Test
