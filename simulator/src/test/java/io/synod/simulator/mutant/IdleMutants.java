@@ -135,11 +135,6 @@ final class IdleMutants
         Mutant.of("A removed member stops before the others know it durably", "V1", "replica/DecidedMarks.java",
             " && durablePosition >= membershipPosition;",
             ";")
-            .and(EARLY, KEEPS_EARLY, DROPS_EARLY),
-        Mutant.of("A peer that has truncated a value is never sent its body", "V2",
-            "role/PeerCursor.java",
-            "needsBodies |= wanted == expectedSlot;",
-            "")
             .and(EARLY, KEEPS_EARLY, DROPS_EARLY));
 
     private IdleMutants()

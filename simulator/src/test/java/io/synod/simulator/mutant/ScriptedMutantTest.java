@@ -72,6 +72,10 @@ final class ScriptedMutantTest
         "wasDown = isInDoubt;", "wasDown = false;")
         .and("return wasDown && !isDown && ", "return wasDown && isDown && !isDown && ");
 
+    private static final Mutant MISSING_BODY = Mutant.of(
+        "A peer that has truncated a value is never sent its body", "V2", "role/PeerCursor.java",
+        "needsBodies |= wanted == expectedSlot;", "");
+
     private static final Mutant FLOODING_FILLS = Mutant.of(
         "A former leader's fills flood the stream", "13, B4", "transport/BulkPacer.java", " && isWaiting)", ")");
 
@@ -98,7 +102,7 @@ final class ScriptedMutantTest
             MutantGroup.of(OverloadTest.class, IdleMutants.OF_OVERLOAD, 1),
             MutantGroup.of(JournalReserveTest.class, List.of(FullDiskMutants.GREEDY_PROMISES), 1),
             MutantGroup.of(InstalledSnapshotTest.class, List.of(RetentionMutants.UNMOVED_CHAIN), 1),
-            MutantGroup.of(PeerCursorScript.class, List.of(RETURNING_PEER), 1),
+            MutantGroup.of(PeerCursorScript.class, List.of(RETURNING_PEER, MISSING_BODY), 1),
             MutantGroup.of(BulkPacerTest.class, List.of(FLOODING_FILLS), 1));
     }
 }
