@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 import io.synod.LogInfo;
 import io.synod.ReplicatedStateMachine;
@@ -271,7 +272,6 @@ public final class WholeNodes
             }
             Arrays.setAll(replicas, node -> replicas[node] + (MemberSet.contains(entry.nodes(), node) ? 1 : 0));
         }
-        final int most = Arrays.stream(replicas).max().orElseThrow();
         for (final CatalogNode node : machines)
         {
             if (node.ids().size() != replicas[node.id] || node.ids().stream()
@@ -281,12 +281,24 @@ public final class WholeNodes
                 return "node " + node.id + " has the directories " + node.ids() + " and " + node.salvage.leftovers();
             }
             // Spreading replicas over zones has priority over an even load.
-            if (node.site == null && MemberSet.contains(voters, node.id) && replicas[node.id] < most - 1)
+            if (node.site == null && MemberSet.contains(voters, node.id) && couldRelieveAnother(node.id, replicas))
             {
                 return "the replicas are uneven: " + Arrays.toString(replicas);
             }
         }
         return "";
+    }
+
+    /**
+     * Whether a node could take a replica from one that has at least two more. The replica on the node that a log's
+     * option {@code leader} names must stay there.
+     */
+    private boolean couldRelieveAnother(final int to, final int[] replicas)
+    {
+        return checker.entries.values().stream().filter(entry -> !MemberSet.contains(entry.nodes(), to))
+            .anyMatch(entry -> IntStream.range(0, replicas.length).anyMatch(from ->
+            MemberSet.contains(entry.nodes(), from) && replicas[from] - replicas[to] > 1 &&
+            entry.options().leader().orElse(MemberSet.NOBODY) != from));
     }
 
     /** Each replica of the catalog gets its state machine from its node's agent. */

@@ -44,6 +44,12 @@ final class RestartsMutantTest
             .forEach(seed -> assertNull(RestartsRun.run(seed).failure(), "seed " + seed));
     }
 
+    @Test
+    void pinnedLeadersMayLeaveTheReplicasUneven()
+    {
+        assertNull(RestartsRun.run(1798899894767053L).failure());
+    }
+
     @TestFactory
     List<DynamicTest> killsEveryMutant()
     {
