@@ -64,6 +64,14 @@ record CleaningTimes(List<Point> points)
 
     static CleaningTimes read(final FieldReader in)
     {
-        return new CleaningTimes(in.readAll(from -> new Point(from.readLong(), from.readLong())));
+        final List<Point> points = in.readAll(from -> new Point(from.readLong(), from.readLong()));
+        Point previous = new Point(0, 0);
+        for (final Point point : points)
+        {
+            FieldReader.require(previous.throughSequence <= point.throughSequence && previous.timeNs <= point.timeNs,
+                "the cleanings of the snapshot are not in order");
+            previous = point;
+        }
+        return new CleaningTimes(points);
     }
 }

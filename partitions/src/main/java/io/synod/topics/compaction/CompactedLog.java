@@ -169,13 +169,15 @@ final class CompactedLog
         sealed.addAll(head.readAll(Segment::read));
         head.end();
         checkOrder();
+        checkCleaned();
         files.read(sealed, in);
     }
 
     /** Searches and the cleaner rely on this order. */
     private void checkOrder()
     {
-        long last = 0;
+        FieldReader.require(deletedThrough >= 0, "the snapshot is deleted through a negative sequence");
+        long last = deletedThrough;
         for (final Segment segment : sealed)
         {
             FieldReader.require(last < segment.firstSequence() && segment.firstSequence() <= segment.lastSequence(),
@@ -184,6 +186,19 @@ final class CompactedLog
         }
         FieldReader.require(last < spool.endSequence(), "the files of the snapshot exceed its end");
         FieldReader.require(SegmentFiles.numbersOf(sealed).size() == sealed.size(), "the snapshot has a file twice");
+    }
+
+    /** Removed tombstones lie in the cleaned part of the log, and open transactions after it. */
+    private void checkCleaned()
+    {
+        long last = times.cleanedThrough();
+        FieldReader.require(horizon >= 0 && horizon <= last, "the snapshot's horizon is outside its cleaned part");
+        for (final long transaction : spool.outcomes.open().values())
+        {
+            FieldReader.require(last < transaction, "the open transactions of the snapshot are not in order");
+            last = transaction;
+        }
+        FieldReader.require(last < spool.endSequence(), "a cleaning or a transaction exceeds the snapshot's end");
     }
 
     // Called by the cleaner.

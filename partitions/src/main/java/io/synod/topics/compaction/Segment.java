@@ -81,6 +81,9 @@ record Segment(
             in.readAll(FieldReader::readLong).stream().mapToLong(Long::longValue).toArray(), NO_BYTES);
         FieldReader.require(segment.index.length % 2 == 0, "the index of a file is incomplete");
         FieldReader.require(Arrays.stream(segment.index).allMatch(value -> value > 0), "a file has an invalid index");
+        FieldReader.require(segment.firstTombstone == NONE ||
+            segment.firstTombstone >= segment.firstSequence && segment.firstTombstone <= segment.lastSequence,
+            "a tombstone lies outside its file");
         return segment;
     }
 }

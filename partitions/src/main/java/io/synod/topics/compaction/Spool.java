@@ -131,6 +131,7 @@ final class Spool
         final int count = in.readInt();
         final long timeNs = in.readLong();
         FieldReader.require(count >= 0 && count < StoredBatch.MAX_RECORDS, "there are too many placeholders");
+        FieldReader.require(originSequence > 0 && originSequence <= nextSequence, "the first sequence is invalid");
         if (nextSequence - count > originSequence)
         {
             decoder.resumeAfter(nextSequence - count - 1);

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -19,7 +20,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 import io.synod.messaging.codec.MalformedException;
 import io.synod.support.FieldWriter;
+import io.synod.topics.compaction.CleaningTimes.Point;
 import io.synod.topics.format.RecordFormat;
+import io.synod.topics.format.TransactionTag;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -107,6 +110,11 @@ class MalformedCompactedFilesTest
             number, true, FILE_LENGTH, first, last, 1, 1, Segment.NONE, Segment.NONE, index, Segment.NO_BYTES);
     }
 
+    private static Segment withTombstone(final long sequence)
+    {
+        return new Segment(1, false, FILE_LENGTH, 3, 4, 1, 1, sequence, Segment.NONE, new long[0], Segment.NO_BYTES);
+    }
+
     /** Returns the snapshot with other descriptions of its files. */
     private static byte[] snapshotWith(final Segment... segments) throws IOException
     {
@@ -135,12 +143,79 @@ class MalformedCompactedFilesTest
                 snapshotWith(segment(0, 2, 1), segment(1, 3, 4)),
                 snapshotWith(segment(0, 1, 2), segment(1, 3, Long.MAX_VALUE)),
                 snapshotWith(segment(0, 1, 2), segment(0, 3, 4)),
-                snapshotWith(segment(0, 1, 2), segment(1, 3, 4, 3, -1))))
+                snapshotWith(segment(0, 1, 2), segment(1, 3, 4, 3, -1)),
+                snapshotWith(segment(0, 1, 2), withTombstone(2)),
+                snapshotWith(segment(0, 1, 2), withTombstone(5))))
             {
                 assertThrows(MalformedException.class, () -> partition.restore(snapshot));
             }
 
             assertEquals(Set.of(1L, 2L, 3L, 4L), partition.read().keySet());
+        }
+    }
+
+    /** The state that precedes the descriptions of the files. Its initial values are valid. */
+    private static final class Head
+    {
+        long horizon;
+        long deletedThrough;
+        long origin = 1;
+        List<Point> cleanings = List.of(new Point(1, 7), new Point(2, 7));
+        List<Long> open = List.of(3L, 4L);
+
+        byte[] toSnapshot() throws IOException
+        {
+            final FieldWriter head = new FieldWriter().writeByte(1).writeLong(horizon).writeLong(deletedThrough);
+            new CleaningTimes(cleanings).write(head);
+            head.writeLong(origin).writeLong(5).writeInt(0).writeLong(0);
+            final Outcomes outcomes = new Outcomes();
+            open.forEach(sequence -> outcomes.onTagged(new TransactionTag(sequence, (short)1, 1), sequence));
+            outcomes.write(head);
+            new FragmentRuns(null).write(head);
+            final ByteArrayOutputStream out = new ByteArrayOutputStream();
+            head.writeAll(List.of(segment(0, 1, 2), segment(1, 3, 4)), Segment::write).writeTo(out);
+            final byte[] snapshot = snapshot().array();
+            final int files = Integer.BYTES + ByteBuffer.wrap(snapshot).getInt();
+            out.write(snapshot, files, snapshot.length - files);
+            return out.toByteArray();
+        }
+    }
+
+    static Stream<Named<Consumer<Head>>> changesOfTheHead()
+    {
+        return Stream.of(
+            Named.of("a negative horizon", head -> head.horizon = -1),
+            Named.of("a horizon that is not cleaned", head -> head.horizon = 3),
+            Named.of("a negative deletion", head -> head.deletedThrough = -1),
+            Named.of("a deleted file", head -> head.deletedThrough = 1),
+            Named.of("an origin of 0", head -> head.origin = 0),
+            Named.of("an origin after the end", head -> head.origin = 6),
+            Named.of("a negative cleaning", head -> head.cleanings = List.of(new Point(-65_534, 7))),
+            Named.of("a cleaning after the end", head ->
+            {
+                head.cleanings = List.of(new Point(5, 7));
+                head.open = List.of();
+            }),
+            Named.of("descending cleanings", head -> head.cleanings = List.of(new Point(2, 7), new Point(1, 7))),
+            Named.of("descending times", head -> head.cleanings = List.of(new Point(1, 7), new Point(2, 6))),
+            Named.of("a cleaned open transaction", head -> head.open = List.of(2L)),
+            Named.of("descending open transactions", head -> head.open = List.of(4L, 3L)),
+            Named.of("an open transaction after the end", head -> head.open = List.of(5L)));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("changesOfTheHead")
+    void aSnapshotWithImpossibleSequencesIsRejected(final Consumer<Head> change) throws IOException
+    {
+        final Head head = new Head();
+        try (OfflinePartition partition = new OfflinePartition())
+        {
+            partition.restore(head.toSnapshot());
+            change.accept(head);
+            final byte[] snapshot = head.toSnapshot();
+
+            assertThrows(MalformedException.class, () -> partition.restore(snapshot));
+            assertEquals(2, partition.machine.status().cleanedThrough());
         }
     }
 }
