@@ -86,8 +86,7 @@ final class Crowd implements AutoCloseable
             clients.add(new TurnUser(TurnUser.ELECTION, number, this::gatewaysFrom, timer, leaders, mistakes));
         }
         watchWithJetcd();
-        etcdctl = EtcdProcess.isInstalled("etcdctl") ? EtcdctlWatch.start(ports.stream()
-            .map(port -> "127.0.0.1:" + port).collect(Collectors.joining(",")), seenByLibrary("etcdctl")) : null;
+        etcdctl = EtcdProcess.isInstalled("etcdctl") ? watchWithEtcdctl(ports) : null;
         clients.forEach(threads::execute);
         jetcdClients.forEach(threads::execute);
     }
@@ -122,6 +121,14 @@ final class Crowd implements AutoCloseable
         final SeenChanges changes = new SeenChanges("watch with " + name, mistakes);
         seenByLibraries.add(changes);
         return changes;
+    }
+
+    private EtcdctlWatch watchWithEtcdctl(final List<Integer> ports)
+    {
+        final String endpoints = ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
+        final EtcdctlWatch watch = new EtcdctlWatch(endpoints, seenByLibrary("etcdctl"), mistakes);
+        threads.execute(watch);
+        return watch;
     }
 
     /** It goes on by itself after an error. */
@@ -210,8 +217,8 @@ final class Crowd implements AutoCloseable
         checkTurns(leaders, "f/" + TurnUser.ELECTION, changes);
         assertEquals("[]", mistakes.toString());
         return verdict + "; " + changes.size() + " revisions, the same in " + (seen.size() + seenByLibraries.size()) +
-            " watches" + (etcdctl == null ? " (none of etcdctl, which is not installed)" : "") + "; " + locks.size() +
-            " locks and " + leaders.size() + " leaders, one at a time";
+            " watches (etcdctl " + (etcdctl == null ? "is not installed" : "restarts: " + etcdctl.restarts()) + "); " +
+            locks.size() + " locks and " + leaders.size() + " leaders, one at a time";
     }
 
     private static void checkTurns(

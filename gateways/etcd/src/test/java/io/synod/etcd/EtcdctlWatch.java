@@ -3,67 +3,112 @@ package io.synod.etcd;
 
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.regex.Matcher;
+import java.util.Queue;
+import java.util.StringJoiner;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 import io.synod.etcd.SeenChanges.Seen;
 
-/** A watch of {@code etcdctl}, and so of etcd's client for Go, which goes on at another gateway by itself. */
-final class EtcdctlWatch implements AutoCloseable
+/**
+ * A watch of {@code etcdctl}, and so of etcd's client for Go, which fails over to another gateway. As with etcd, it
+ * exits if its member has no leader, and is then restarted at the next revision. Any other exit is a mistake.
+ */
+final class EtcdctlWatch implements Runnable, AutoCloseable
 {
     /** In its JSON keys and values are in base64, and what is empty is left out. */
     private static final Pattern EVENT = Pattern.compile("\\{(\"type\":1,)?\"kv\":\\{\"key\":\"([^\"]+)\"" +
         "(?:,\"create_revision\":\\d+)?,\"mod_revision\":(\\d+)(?:,\"version\":\\d+)?(?:,\"value\":\"([^\"]+)\")?");
+    private static final String NO_LEADER = "watch was canceled (etcdserver: no leader)";
 
-    private final Process process;
-
-    private EtcdctlWatch(final Process process)
-    {
-        this.process = process;
-    }
+    private final ProcessBuilder command = new ProcessBuilder().redirectErrorStream(true);
+    private final String endpoints;
+    private final SeenChanges seen;
+    private final Queue<String> mistakes;
+    private Process process;
+    private int starts;
+    private volatile boolean isClosed;
 
     /** Watches what all clients change, from the first revision on. */
-    static EtcdctlWatch start(final String endpoints, final SeenChanges seen)
+    EtcdctlWatch(final String endpoints, final SeenChanges seen, final Queue<String> mistakes)
     {
-        final ProcessBuilder command = new ProcessBuilder("etcdctl", "--endpoints", endpoints, "-w", "json", "watch",
-            "--rev", "1", WatchUser.BEGIN, WatchUser.END).redirectError(ProcessBuilder.Redirect.INHERIT);
+        this.endpoints = endpoints;
+        this.seen = seen;
+        this.mistakes = mistakes;
         command.environment().put("ETCDCTL_API", "3");
+    }
+
+    @Override
+    public void run()
+    {
         try
         {
-            final Process process = command.start();
-            final Thread reader = new Thread(() -> read(process, seen), "etcdctl");
-            reader.setDaemon(true);
-            reader.start();
-            return new EtcdctlWatch(process);
+            String errors;
+            do
+            {
+                errors = read(start());
+            }
+            while (errors.contains(NO_LEADER));
+            report(errors);
         }
         catch (final IOException ex)
         {
-            throw new UncheckedIOException(ex);
+            report(ex.toString());
         }
     }
 
-    /** Each line is an answer. */
-    private static void read(final Process process, final SeenChanges seen)
+    private void report(final String cause)
     {
-        new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8)).lines()
-            .forEach(line ->
+        if (!isClosed)
+        {
+            mistakes.add("etcdctl has ended: " + cause);
+        }
+    }
+
+    private synchronized Process start() throws IOException
+    {
+        if (isClosed)
+        {
+            throw new IOException("the watch is closed");
+        }
+        starts++;
+        process = command.command("etcdctl", "--endpoints", endpoints, "-w", "json", "watch",
+            "--rev", Long.toString(seen.through() + 1), WatchUser.BEGIN, WatchUser.END).start();
+        return process;
+    }
+
+    synchronized int restarts()
+    {
+        return starts - 1;
+    }
+
+    /** Reads one response per line until the process exits. Returns the lines without events. */
+    private String read(final Process started) throws IOException
+    {
+        final StringJoiner errors = new StringJoiner("\n");
+        try (BufferedReader output = started.inputReader(StandardCharsets.UTF_8))
+        {
+            for (String line = output.readLine(); line != null; line = output.readLine())
             {
-                final List<Seen> together = new ArrayList<>();
-                final Matcher event = EVENT.matcher(line);
-                while (event.find())
-                {
-                    final long revision = Long.parseLong(event.group(3));
-                    together.add(event.group(1) != null ? Seen.deleted(revision, text(event.group(2))) :
-                        Seen.put(revision, text(event.group(2)), text(event.group(4))));
-                }
+                final List<Seen> together = EVENT.matcher(line).results().map(EtcdctlWatch::changeOf).toList();
                 seen.add(together);
-            });
+                if (together.isEmpty())
+                {
+                    errors.add(line);
+                }
+            }
+        }
+        return errors.toString();
+    }
+
+    private static Seen changeOf(final MatchResult event)
+    {
+        final long revision = Long.parseLong(event.group(3));
+        return event.group(1) != null ? Seen.deleted(revision, text(event.group(2))) :
+            Seen.put(revision, text(event.group(2)), text(event.group(4)));
     }
 
     private static String text(final String base64)
@@ -72,8 +117,12 @@ final class EtcdctlWatch implements AutoCloseable
     }
 
     @Override
-    public void close()
+    public synchronized void close()
     {
-        process.destroyForcibly();
+        isClosed = true;
+        if (process != null)
+        {
+            process.destroyForcibly();
+        }
     }
 }
