@@ -124,6 +124,12 @@ final class SimMember
         return machine != null;
     }
 
+    /** The number of entries that it has applied. */
+    int applied()
+    {
+        return applied;
+    }
+
     Clients clients()
     {
         return clients;
