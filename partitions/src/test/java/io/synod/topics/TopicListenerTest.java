@@ -384,9 +384,12 @@ class TopicListenerTest
             .get();
         topic.group("g").reset(Start.beginning());
         topic.group("late").reset(Start.beginning());
+        final String value = "x".repeat(1 << 16);
+        // Almost fill the first file of 4 MiB, because each check below opens a consumer, which reads far ahead.
+        send(topic, 0, Stream.generate(() -> value).limit(56).toArray(String[]::new));
         await(() ->
         {
-            send(topic, 0, "x".repeat(1 << 16));
+            send(topic, 0, value);
             return firstRecordOf(topic).sequence() > 1;
         });
         final long end = topic.partitionLog(0).endSequence().get();
