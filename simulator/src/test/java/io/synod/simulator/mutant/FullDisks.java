@@ -25,7 +25,16 @@ public final class FullDisks
     /** Runs a seed. */
     public static SimReport run(final long seed)
     {
-        return SimRun.run(withRemainder(options(seed)), number -> true, null);
+        return SimRun.run(recoverable(seed), number -> true, null);
+    }
+
+    /**
+     * After a crash, all slots since the last decided mark are undecided again. With rare marks, a series of crashes
+     * fills the disk with their records, and only an operator can help: see {@link ElectionsOnFullDisks}.
+     */
+    private static SimOptions recoverable(final long seed)
+    {
+        return withRemainder(options(seed, MAX_SLOTS));
     }
 
     /** Varies the space that whole journal files leave. A snapshot that fits there needs no reserve. */
@@ -35,14 +44,14 @@ public final class FullDisks
         return options.withDisks(options.disks().withSize(SEGMENT_LENGTH, size));
     }
 
-    static SimOptions options(final long seed)
+    static SimOptions options(final long seed, final int maxMarkSlots)
     {
         final SimOptions drawn = SimOptions.draw(seed);
         final Limits limits = drawn.limits();
         // What is undecided cannot be truncated: it must be the smaller part of the log.
         final Limits shortWindow = new Limits(Math.min(limits.windowSlots(), MAX_SLOTS), limits.windowBytes(),
             limits.maxBatchLength(), limits.maxCommandLength(), limits.maxSessions(), limits.rememberedRequests(),
-            limits.fetchSlots(), limits.decidedMarkSlots());
+            limits.fetchSlots(), Math.min(limits.decidedMarkSlots(), maxMarkSlots));
         return drawn.withLimits(shortWindow)
             .withDisks(drawn.disks().withSize(SEGMENT_LENGTH, SEGMENTS * (long)SEGMENT_LENGTH));
     }
@@ -52,7 +61,7 @@ public final class FullDisks
     {
         if (args.length == 1)
         {
-            SimRun.run(withRemainder(options(Long.parseLong(args[0]))), number -> true, System.out::println);
+            SimRun.run(recoverable(Long.parseLong(args[0])), number -> true, System.out::println);
             return;
         }
         for (long seed = Long.parseLong(args[0]); seed < Long.parseLong(args[1]); seed++)
