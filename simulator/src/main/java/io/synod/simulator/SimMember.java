@@ -114,7 +114,9 @@ final class SimMember extends SimPart
     private long restore(final DirectBuffer backup)
     {
         snapshots.open();
-        return disk.restore(backup, snapshots.store());
+        final long slot = disk.restore(backup, snapshots.store());
+        snapshots.onRestored();
+        return slot;
     }
 
     /** Takes a backup of this member. Returns null if it cannot provide one, or crashes meanwhile. */

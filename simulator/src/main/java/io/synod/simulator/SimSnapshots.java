@@ -50,6 +50,8 @@ final class SimSnapshots extends SimPart
     private long truncations;
     private long installs;
     private SnapshotInfo seenNewest;
+    /** A new snapshot of this slot is read back before {@link #damageNewest} sees it. */
+    private long readBackSlot = -1;
     private final Entry probe = new Entry();
     private Replica replica;
     private SimJournal journal;
@@ -102,6 +104,11 @@ final class SimSnapshots extends SimPart
         disk.time(events.nowNs());
         store = SnapshotStore.open(disk, options.disks().durability() == Durability.FLUSHED);
         store.reserve(options.disks().isLimited() ? 2L * options.disks().segmentLength() : 0);
+    }
+
+    void onRestored()
+    {
+        store.list().forEach(restored -> readBackSlot = restored.head().slot());
     }
 
     LogState newestThrough(final long slot)
@@ -266,7 +273,8 @@ final class SimSnapshots extends SimPart
 
     /**
      * Sometimes corrupts a new snapshot, as a faulty write would. At most one snapshot is corrupt at a time. One that
-     * replaces a snapshot of the same slot has been read back by now, so its write was not faulty.
+     * replaces a snapshot of the same slot has been read back by now, so its write was not faulty. So has one from a
+     * backup, because the member has started from it.
      */
     private void damageNewest()
     {
@@ -275,7 +283,8 @@ final class SimSnapshots extends SimPart
         {
             return;
         }
-        final boolean isReadBack = seenNewest != null && seenNewest.head().slot() == newest.head().slot();
+        final boolean isReadBack = readBackSlot == newest.head().slot();
+        readBackSlot = newest.head().slot();
         seenNewest = newest;
         if (random.chance(0.2) && !disk.hasFlipped() && !isReadBack)
         {

@@ -32,6 +32,13 @@ final class FullDisksTest
         assertTrue(truncations > SEEDS, "truncations: " + truncations);
     }
 
+    /** In this seed, a single member is restored from a backup, and crashes before it has a second snapshot. */
+    @Test
+    void aRestoredMemberRestartsFromItsOnlySnapshot()
+    {
+        assertNull(FullDisks.run(1798945005040L).failure());
+    }
+
     /** In this seed, ballots that decide nothing fill all disks. */
     @Test
     void aClusterWhoseDisksHoldOnlyUndecidedSlotsResumesWithMoreSpace()
