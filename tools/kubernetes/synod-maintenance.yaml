@@ -17,7 +17,7 @@ spec:
     seccompProfile: {type: RuntimeDefault}
   containers:
     - name: maintenance
-      image: synod:1.0.0
+      image: synod:1.1.0
       command: [sleep, infinity]
       resources:
         requests: {cpu: 100m, memory: 1Gi}

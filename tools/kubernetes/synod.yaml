@@ -95,7 +95,7 @@ spec:
             matchLabels: {app: synod}
       containers:
         - name: synod
-          image: synod:1.0.0
+          image: synod:1.1.0
           args:
             - node
             - --service
