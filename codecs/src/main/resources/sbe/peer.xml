@@ -19,11 +19,12 @@
     Version 4 has the messages of version 3. It tells peers that the sender knows the catalog commands of 0.2.0.
     Version 5 adds Clock and StateSample.
     Version 6 adds NodeState, and firstSlotKept to Heartbeat.
+    Version 7 tells peers that the sender runs 1.1.0 or later.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.synod.codecs.peer"
                    id="101"
-                   version="6"
+                   version="7"
                    semanticVersion="0.1"
                    description="What members say to each other"
                    byteOrder="littleEndian"

@@ -24,7 +24,10 @@ public interface LocalCatalog
     /** Whether this member knows of one whose version of the protocol between members is lower. */
     boolean hasMemberBefore(int version);
 
-    /** The version of that protocol that all members have reached. It never decreases, and is 0 while unknown. */
+    /**
+     * The version of that protocol that all members have reached; 0 while unknown. It decreases only above 5, if a
+     * member is downgraded, or is new and has not been heard yet.
+     */
     default int featureLevel()
     {
         return 0;

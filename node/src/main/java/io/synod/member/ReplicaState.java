@@ -256,7 +256,7 @@ final class ReplicaState
         }
         retention.release(member.snapshots.released.get());
         membership.work(nowNs);
-        if (!config.isNamed() && level.get() < FeatureLevel.HIGHEST)
+        if (!config.isNamed() && level.floor() < FeatureLevel.AUTOMATIC_FLOOR)
         {
             raiseFeatureLevel();
         }

@@ -34,7 +34,7 @@ final class GateWatch implements Runnable, AutoCloseable
         {
             refused = gate.refused();
             alarms.set(AlarmKind.OLD_PEER, refused == MemberSet.EMPTY ? null : "member " + MemberSet.first(refused) +
-                " is below the cluster's feature level " + records.level().get() +
+                " is below the cluster's feature level " + records.level().floor() +
                 "; to downgrade, see docs/operating/upgrades.md#downgrade");
         }
         if (records.isSaveDue(System.nanoTime()) && isSaving.compareAndSet(false, true))

@@ -15,6 +15,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.clock.TimeDoubt;
+import io.synod.member.peers.FeatureLevel;
 import io.synod.member.peers.NodeRecords;
 import io.synod.member.peers.PeerGate;
 import io.synod.protocol.Ballot;
@@ -22,8 +23,10 @@ import io.synod.protocol.ConfigException;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.MembershipDescriptor;
 import io.synod.quorum.CurrentMembership;
+import io.synod.transport.FrameChecksum;
 import io.synod.transport.FrameOrigin;
 import io.synod.transport.MemberIdentity;
+import io.synod.transport.NodeStateChannel;
 import io.synod.transport.PeerEncoder;
 import io.synod.transport.PeerIdentity;
 
@@ -33,6 +36,7 @@ final class GateNodes
     private static final int COUNT = 3;
     private static final long STEP_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final int VERSION_OFFSET = 6;
+    private static final int CHECKSUM_OFFSET = 12;
 
     /** How often each directory has been started, by any release. */
     final int[] lives = new int[3];
@@ -77,8 +81,15 @@ final class GateNodes
             if (oldVersion != 0)
             {
                 frame.putShort(VERSION_OFFSET, (short)oldVersion, ByteOrder.LITTLE_ENDIAN);
+                frame.putInt(CHECKSUM_OFFSET,
+                    new FrameChecksum().compute(frame, 0, headLength, headLength, headLength), ByteOrder.LITTLE_ENDIAN);
             }
             return nodes[to] != null && !MemberSet.contains(muted, to) && nodes[to].frames.add(frame);
+        }
+
+        private boolean hasGate()
+        {
+            return oldVersion == 0 || oldVersion >= NodeStateChannel.SINCE_VERSION;
         }
 
         private void step()
@@ -87,7 +98,7 @@ final class GateNodes
             {
                 final FrameOrigin origin = new FrameOrigin(new MemberIdentity(1, 0, id));
                 origin.wrap(frame, 0, frame.capacity());
-                if (oldVersion != 0 || gate.admits(frame, 0, frame.capacity()))
+                if (!hasGate() || gate.admits(frame, 0, frame.capacity()))
                 {
                     votesFrom = MemberSet.with(votesFrom, origin.senderId());
                 }
@@ -99,7 +110,7 @@ final class GateNodes
                     encoder.sendAccepted(peer, Ballot.pack(1, 0), 1);
                 }
             }
-            if (oldVersion == 0)
+            if (hasGate())
             {
                 gate.work(nowNs, isActive);
                 if (records.isSaveDue(nowNs))
@@ -149,6 +160,11 @@ final class GateNodes
     Node node(final int id)
     {
         return nodes[id];
+    }
+
+    FeatureLevel level(final int id)
+    {
+        return nodes[id].records.level();
     }
 
     void crash(final int... ids)

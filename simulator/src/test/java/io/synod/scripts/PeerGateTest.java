@@ -2,6 +2,7 @@
 package io.synod.scripts;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,6 +30,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** The rules of {@code docs/internals/peer-gate.md}. */
 public final class PeerGateTest
 {
+    /** Written by release 1.0.0. */
+    private static final String RELEASED_FILE = """
+        synod-node 1
+        self a 1a9793c5d
+        starts 1a9793c5d
+        level 5 1
+        doubt 0 0 0
+        witnesses 0
+        peer 1 b 300c4e1aa
+        peer 2 c 45d2c01f2
+        crc 1c057c04
+        """;
+
     @TempDir
     private Path root;
 
@@ -192,7 +206,70 @@ public final class PeerGateTest
         final FeatureLevel level = nodes.start(1).records.level();
         level.onLowestVersion(0);
 
-        assertEquals(FeatureLevel.HIGHEST, level.get());
+        assertEquals(FeatureLevel.AUTOMATIC_FLOOR, level.floor());
+    }
+
+    @Test
+    void theLevelIsTheLastVersionOfTheOldestMemberAlsoWhileThatIsDown()
+    {
+        final GateNodes nodes = running();
+        assertEquals(FeatureLevel.RELEASE_1_1, nodes.level(0).get());
+        nodes.crash(0, 1, 2);
+        nodes.start(0);
+        assertEquals(FeatureLevel.RELEASE_1_1, nodes.level(0).get());
+
+        nodes.start(2).oldVersion = FeatureLevel.RELEASE_1_0;
+        nodes.runSeconds(1);
+        nodes.crash(0, 2);
+        nodes.start(0);
+
+        assertEquals(FeatureLevel.RELEASE_1_0, nodes.level(0).get());
+    }
+
+    @Test
+    void aMemberThatHasNeverBeenHeardCountsAsOld()
+    {
+        final GateNodes nodes = running();
+        nodes.crash(2);
+        nodes.replace(2);
+        nodes.start(0);
+        nodes.runSeconds(3);
+
+        assertFalse(nodes.level(0).require(FeatureLevel.RELEASE_1_0));
+    }
+
+    @Test
+    void aDowngradeIsPossibleUntilAFeatureIsRequired()
+    {
+        final GateNodes nodes = running();
+        nodes.level(0).onLowestVersion(FeatureLevel.RELEASE_1_1);
+        final GateNodes.Node old = nodes.start(2);
+        old.oldVersion = 5;
+        nodes.runSeconds(3);
+        assertEquals(0b011, old.votesFrom);
+        assertFalse(nodes.level(0).require(FeatureLevel.RELEASE_1_0));
+
+        assertTakesPart(nodes, 2);
+        assertTrue(nodes.level(0).require(FeatureLevel.RELEASE_1_1));
+        nodes.runSeconds(1);
+        nodes.start(2).oldVersion = FeatureLevel.RELEASE_1_0;
+        nodes.runSeconds(3);
+
+        assertEquals(MemberSet.of(2), nodes.node(1).gate.refused());
+        assertEquals(FeatureLevel.RELEASE_1_1, nodes.level(1).get());
+    }
+
+    @Test
+    void theFileOfRelease100OpensAndItsPeersCountAsOld() throws IOException
+    {
+        final GateNodes nodes = new GateNodes(root);
+        nodes.revert(0, RELEASED_FILE.getBytes(StandardCharsets.US_ASCII));
+        nodes.lives[0] = 1;
+        nodes.start(0);
+        assertEquals(5, nodes.level(0).get());
+
+        // The file has a mark of member 2, whose directory here is empty.
+        assertOutdated(nodes, 2);
     }
 
     @Test
@@ -263,7 +340,7 @@ public final class PeerGateTest
 
         assertTakesPart(nodes, 0);
         assertTakesPart(nodes, 0);
-        assertEquals(0, nodes.node(0).records.level().get());
+        assertEquals(0, nodes.level(0).get());
     }
 
     @Test
@@ -275,6 +352,6 @@ public final class PeerGateTest
         nodes.lives[0]++;
 
         assertTakesPart(nodes, 0);
-        assertEquals(5, nodes.node(0).records.level().get());
+        assertEquals(5, nodes.level(0).floor());
     }
 }

@@ -15,6 +15,8 @@ public final class NodeStateChannel extends CountedFrames
     public static final int TEMPLATE_ID = NodeStateDecoder.TEMPLATE_ID;
     /** Members with an older schema version send no state, and would count those that they receive as refused. */
     public static final int SINCE_VERSION = 6;
+    /** The schema version of this release. */
+    public static final int OWN_VERSION = NodeStateDecoder.SCHEMA_VERSION;
 
     private static final int KNOWN_FLAGS = 0b1;
 

@@ -16,14 +16,17 @@ import io.synod.protocol.MemberSet;
  *
  * <pre>
  *   synod-node 1
- *   self 91f0c2ba0e44d601 3c5d2c01f2    this directory's digest and latest mark
- *   starts 17e0a44b1 2e5d2c01f2         see {@link StartHistory}
- *   level 5 1c                          the level, and the journal's life in which it was stored
- *   doubt 0 0 0                         see {@link TimeDoubt}
- *   witnesses 0                         the set of members that have seen a later mark
- *   peer 1 03ee5d1f7a90b2c4 3b00c4e1aa  a peer's id, digest and latest mark
+ *   self 91f0c2ba0e44d601 3c5d2c01f2      this directory's digest and latest mark
+ *   starts 17e0a44b1 2e5d2c01f2           see {@link StartHistory}
+ *   level 5 1c                            the level's floor, and the journal's life in which it was stored
+ *   doubt 0 0 0                           see {@link TimeDoubt}
+ *   witnesses 0                           the set of members that have seen a later mark
+ *   peer 1 03ee5d1f7a90b2c4 3b00c4e1aa 7  a peer's id, digest, latest mark and last version
  *   crc 5e1f09aa
  * </pre>
+ *
+ * Release 1.0.0 takes every line after the fifth for a peer, but ignores further numbers at the end of a line other
+ * than {@code starts}. New information goes there, and is 0 where it is missing.
  */
 record NodeFile(long digest, StartHistory history, int level, int life, Doubt doubt, long witnesses, List<Peer> peers)
 {
@@ -36,7 +39,7 @@ record NodeFile(long digest, StartHistory history, int level, int life, Doubt do
     {
     }
 
-    record Peer(int id, long digest, long mark)
+    record Peer(int id, long digest, long mark, int version)
     {
     }
 
@@ -53,7 +56,12 @@ record NodeFile(long digest, StartHistory history, int level, int life, Doubt do
         final long[] doubt = lines.get(3);
         return new NodeFile(digest, new StartHistory(lines.get(1), lines.get(0)[1]), (int)level[0], (int)level[1],
             new Doubt(doubt[0], doubt[1], doubt[2]), lines.get(4)[0], lines.stream().skip(FIXED_LINES)
-            .map(peer -> new Peer((int)peer[0], peer[1], peer[2])).toList());
+            .map(peer -> new Peer((int)peer[0], peer[1], peer[2], (int)optional(peer, 3))).toList());
+    }
+
+    private static long optional(final long[] numbers, final int index)
+    {
+        return index < numbers.length ? numbers[index] : 0;
     }
 
     private static long[] numbersOf(final String line)
@@ -70,7 +78,7 @@ record NodeFile(long digest, StartHistory history, int level, int life, Doubt do
         addLine(text, "level", level, life);
         addLine(text, "doubt", doubt.throughNs, doubt.endNs, doubt.lagNs);
         addLine(text, "witnesses", witnesses);
-        peers.forEach(peer -> addLine(text, "peer", peer.id, peer.digest, peer.mark));
+        peers.forEach(peer -> addLine(text, "peer", peer.id, peer.digest, peer.mark, peer.version));
         ChecksummedText.store(directory, NAME, text);
     }
 

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.IntStream;
 
@@ -31,6 +32,7 @@ public final class NodeRecords
     private final int startId = new SecureRandom().nextInt();
     private final AtomicLongArray peerDigests = new AtomicLongArray(PeerIdentity.DIGESTS_LENGTH);
     private final AtomicLongArray peerMarks = new AtomicLongArray(PeerIdentity.DIGESTS_LENGTH);
+    private final AtomicIntegerArray peerVersions = new AtomicIntegerArray(PeerIdentity.DIGESTS_LENGTH);
     /** Only marks that are durable may be announced. */
     private volatile NodeFile saved;
     private volatile long witnesses;
@@ -56,13 +58,14 @@ public final class NodeRecords
         {
             throw outdated();
         }
+        saved.peers().forEach(peer -> record(peer.id(), peer.digest(), peer.mark()));
         // A start that the file has missed may be an older release's, and the whole cluster may have gone back with it.
         if (life == saved.life() + 1)
         {
             level.raiseTo(saved.level());
+            saved.peers().forEach(peer -> recordVersion(peer.id(), peer.version()));
         }
         doubt.merge(saved.doubt().throughNs(), saved.doubt().endNs(), saved.doubt().lagNs());
-        saved.peers().forEach(peer -> record(peer.id(), peer.digest(), peer.mark()));
         save(nowNs);
     }
 
@@ -86,6 +89,19 @@ public final class NodeRecords
         return peerMarks.get(peer);
     }
 
+    /** The schema version that the recorded incarnation of a peer ran last; 0 if it is unknown, or has no marks. */
+    int versionOf(final int peer)
+    {
+        return peerVersions.get(peer);
+    }
+
+    void recordVersion(final int peer, final int version)
+    {
+        peerVersions.set(peer, version);
+        hasChanges = true;
+        hasUrgentChanges = true;
+    }
+
     /** Remembers a peer's mark, unless a later one of that incarnation is known. */
     void record(final int peer, final long peerDigest, final long mark)
     {
@@ -93,6 +109,7 @@ public final class NodeRecords
         {
             // In this order, save() never pairs the new digest with the former incarnation's mark.
             peerMarks.set(peer, 0);
+            peerVersions.set(peer, 0);
             peerDigests.set(peer, peerDigest);
         }
         final long before = peerMarks.get(peer);
@@ -138,13 +155,13 @@ public final class NodeRecords
     /** Whether the file lacks anything that this node knows. */
     public boolean hasUnsavedChanges()
     {
-        return hasChanges || level.get() != saved.level() || doubt.throughNs() != saved.doubt().throughNs() ||
+        return hasChanges || level.floor() != saved.level() || doubt.throughNs() != saved.doubt().throughNs() ||
             doubt.endNs() != saved.doubt().endNs() || doubt.lagNs() != saved.doubt().lagNs();
     }
 
     public boolean isSaveDue(final long nowNs)
     {
-        final boolean isUrgent = hasUrgentChanges || level.get() != saved.level() ||
+        final boolean isUrgent = hasUrgentChanges || level.floor() != saved.level() ||
             doubt.throughNs() - saved.doubt().throughNs() > TimeDoubt.MARGIN_NS / 2;
         return isUrgent && !isFailing ||
             nowNs - savedNs >= MARK_INTERVAL_NS && (hasBeenActive || isFailing || hasUnsavedChanges());
@@ -161,10 +178,10 @@ public final class NodeRecords
         hasChanges = false;
         hasUrgentChanges = false;
         savedNs = nowNs;
-        final NodeFile next = new NodeFile(digest, history, level.get(), life,
+        final NodeFile next = new NodeFile(digest, history, level.floor(), life,
             new NodeFile.Doubt(doubt.throughNs(), doubt.endNs(), doubt.lagNs()), witnesses,
             IntStream.range(0, peerDigests.length()).filter(peer -> digestOf(peer) != 0)
-            .mapToObj(peer -> new NodeFile.Peer(peer, digestOf(peer), markOf(peer))).toList());
+            .mapToObj(peer -> new NodeFile.Peer(peer, digestOf(peer), markOf(peer), versionOf(peer))).toList());
         try
         {
             next.write(directory);

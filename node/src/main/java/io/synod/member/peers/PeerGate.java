@@ -17,10 +17,10 @@ import io.synod.transport.NodeState;
 import io.synod.transport.NodeStateChannel;
 
 /**
- * Filters the frames from peers before any log sees them. It drops those of a peer below the {@link FeatureLevel}. It
- * also drops a peer's frames until that peer has said what it remembers of this node's directory, so that an outdated
- * directory never votes with a peer that knows better. Only for the replica thread, except where stated. Does not
- * allocate after construction.
+ * Filters the frames from peers before any log sees them. It drops those of a peer below the {@link FeatureLevel}'s
+ * floor. It also drops a peer's frames until that peer has said what it remembers of this node's directory, so that an
+ * outdated directory never votes with a peer that knows better. Only for the replica thread, except where stated. Does
+ * not allocate after construction.
  */
 public final class PeerGate
 {
@@ -46,6 +46,9 @@ public final class PeerGate
     private long sentNs;
     private long announcedMark;
     private long announcedDoubtNs;
+    private int announcedFloor;
+    /** The epoch of the membership for which the level was computed. */
+    private int levelEpoch;
 
     /** {@code mute} receives the set of peers to which nothing may be sent. */
     public PeerGate(final NodeRecords records, final MemberIdentity own, final FrameSink sink, final LongConsumer mute)
@@ -73,6 +76,7 @@ public final class PeerGate
     public void connect(final CurrentMembership main)
     {
         membership = main;
+        updateLevel();
     }
 
     /** Returns whether a frame may be passed to its log. Throws if the frame proves this directory to be outdated. */
@@ -84,13 +88,18 @@ public final class PeerGate
             return true;
         }
         final int peer = origin.senderId();
-        final boolean isTooOld = origin.version() < records.level.get();
+        final boolean isTooOld = origin.version() < records.level.floor();
         if (origin.isForMainLog() && isTooOld != MemberSet.contains(muted, peer) &&
             (!isTooOld || isMember(peer, origin.digest())))
         {
             // An old member that still got frames would follow the logs, and serve data that it misreads.
             muted ^= MemberSet.of(peer);
             mute.accept(muted);
+        }
+        if (origin.version() < records.versionOf(peer) && origin.isForMainLog() && isMember(peer, origin.digest()))
+        {
+            // Any frame shows a downgrade. Only a state, whose checksum is verified here, shows an upgrade.
+            recordVersion(peer, origin.version() < NodeStateChannel.SINCE_VERSION ? 0 : origin.version());
         }
         if (isTooOld)
         {
@@ -146,9 +155,31 @@ public final class PeerGate
         if (isMember(peer, state.senderDigest))
         {
             records.record(peer, state.senderDigest, state.mark);
+            recordVersion(peer, origin.version());
             records.level.raiseTo(state.featureLevel);
             records.doubt.merge(state.doubtThroughNs, state.doubtEndNs, state.doubtLagNs);
         }
+    }
+
+    private void recordVersion(final int peer, final int version)
+    {
+        if (version != records.versionOf(peer))
+        {
+            records.recordVersion(peer, version);
+            updateLevel();
+        }
+    }
+
+    private void updateLevel()
+    {
+        int lowest = NodeStateChannel.OWN_VERSION;
+        final long peers = MemberSet.without(membership.get().members(), memberId);
+        for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
+        {
+            lowest = Math.min(lowest, isMember(peer, records.digestOf(peer)) ? records.versionOf(peer) : 0);
+        }
+        levelEpoch = membership.epoch();
+        records.level.onLowestRecorded(lowest);
     }
 
     /** Sends the states that are due, and returns their number. {@code isActive}: whether the node may have voted. */
@@ -164,6 +195,10 @@ public final class PeerGate
             sentNs = nowNs - RETRY_NS;
             return 0;
         }
+        if (membership.epoch() != levelEpoch)
+        {
+            updateLevel();
+        }
         if (nowNs - roundNs >= INTERVAL_NS)
         {
             roundNs = nowNs;
@@ -171,8 +206,10 @@ public final class PeerGate
             refusedLately = MemberSet.EMPTY;
             due |= membership.peersOf(memberId) & speakers;
         }
-        if (records.mark() != announcedMark || records.doubt.throughNs() - announcedDoubtNs > INTERVAL_NS)
+        if (records.mark() != announcedMark || records.doubt.throughNs() - announcedDoubtNs > INTERVAL_NS ||
+            records.level.floor() != announcedFloor)
         {
+            announcedFloor = records.level.floor();
             announcedMark = records.mark();
             announcedDoubtNs = records.doubt.throughNs();
             due |= membership.peersOf(memberId) & speakers;
@@ -200,7 +237,7 @@ public final class PeerGate
         state.mark = state.wantsAnswer ? 0 : records.mark();
         state.recordedDigest = records.digestOf(peer);
         state.recordedMark = records.markOf(peer);
-        state.featureLevel = records.level.get();
+        state.featureLevel = records.level.floor();
         state.doubtThroughNs = records.doubt.throughNs();
         state.doubtEndNs = records.doubt.endNs();
         state.doubtLagNs = records.doubt.lagNs();
