@@ -18,7 +18,7 @@ final class RecordsMutantTest
     private static final String CHECK = "server/ReaderCheck.java";
     private static final String SERVICE = "server/ClientService.java";
     private static final String MARKS = "spi/PartitionMarks.java";
-    private static final String LEVEL = "upgrades.md, old readers";
+    private static final String LEVEL = "earlier-releases.md, old readers";
     private static final String STATE = "producers.md, state";
 
     private static final List<Mutant> READERS = List.of(
