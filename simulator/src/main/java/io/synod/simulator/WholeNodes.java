@@ -24,7 +24,7 @@ import io.synod.quorum.Membership;
 import io.synod.simulator.check.Violation;
 
 /**
- * Simulates a cluster of whole nodes. Each node runs a member of the main log, a replica of the catalog (the log that
+ * Simulates nodes with many logs. Each node runs a member of the main log, a replica of the catalog (the log that
  * lists the named logs), an agent that opens and deletes replicas, and the named logs placed on the node. All of these
  * share the node's scheduler, heartbeats and disk, and crash together. Callers add the clients and the state machines,
  * and choose when faults happen.
