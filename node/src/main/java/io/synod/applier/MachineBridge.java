@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.applier;
 
+import java.util.function.BooleanSupplier;
 import java.util.function.IntUnaryOperator;
 
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.ControlledMessageHandler;
-import org.agrona.concurrent.NanoClock;
 
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Role;
@@ -56,7 +56,7 @@ public final class MachineBridge
 
     /**
      * @param versions returns the schema version of a peer, or a negative number if that is not known.
-     * @param clock    the same as the replica's.
+     * @param hasLease reads the clocks again, and returns whether the replica's read lease is valid.
      */
     public MachineBridge(
         final ApplierMailbox mailbox,
@@ -65,7 +65,7 @@ public final class MachineBridge
         final PeerIdentity identity,
         final FrameSink sink,
         final IntUnaryOperator versions,
-        final NanoClock clock)
+        final BooleanSupplier hasLease)
     {
         this.mailbox = mailbox;
         outbox = mailbox.outbox();
@@ -74,7 +74,7 @@ public final class MachineBridge
         firstAnswered = replica.decidedSequence() + 1;
         final QueryAnswerSink queryAnswers = (connectionId, nonce, result, answer, offset, length) ->
             service.machineAnswers().onMachineAnswer(connectionId, nonce, result, answer, offset, length);
-        queries = new PendingQueries(replica, mailbox, client -> service.isConnected(client), queryAnswers, clock);
+        queries = new PendingQueries(replica, mailbox, client -> service.isConnected(client), queryAnswers, hasLease);
         outbox.directHandler(onMessage);
         links = new DigestLinks(mailbox, replica.view(), identity, sink, versions);
         gate = new AnswerGate(mailbox, replica, links);

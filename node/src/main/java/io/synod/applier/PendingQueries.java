@@ -3,12 +3,12 @@ package io.synod.applier;
 
 import java.util.ArrayDeque;
 import java.util.PriorityQueue;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.collections.LongHashSet;
-import org.agrona.concurrent.NanoClock;
 
 import io.synod.protocol.Proposal;
 import io.synod.protocol.Role;
@@ -39,7 +39,7 @@ final class PendingQueries
     private final ApplierMailbox mailbox;
     private final LongPredicate isConnected;
     private final QueryAnswerSink sink;
-    private final NanoClock clock;
+    private final BooleanSupplier hasLease;
     private final LongHashSet runningKeys = new LongHashSet();
     /** New linearizable queries. They move to {@code unconfirmed} when a leadership confirmation starts. */
     private final ArrayDeque<PendingQuery> latest = new ArrayDeque<>();
@@ -56,19 +56,19 @@ final class PendingQueries
     private long sweptNs;
     private int passed;
 
-    /** The clock must be the same as the replica's. */
+    /** {@code hasLease} reads the clocks again, and returns whether the replica's read lease is valid. */
     PendingQueries(
         final Replica replica,
         final ApplierMailbox mailbox,
         final LongPredicate isConnected,
         final QueryAnswerSink sink,
-        final NanoClock clock)
+        final BooleanSupplier hasLease)
     {
         this.sink = sink;
         this.replica = replica;
         this.mailbox = mailbox;
         this.isConnected = isConnected;
-        this.clock = clock;
+        this.hasLease = hasLease;
     }
 
     void add(
@@ -165,8 +165,8 @@ final class PendingQueries
         {
             return 0;
         }
-        // Read the clock again, because the lease must be valid at a time after the queries arrived.
-        final boolean isCovered = read > 0 && replica.reads().isCovered(clock.nanoTime());
+        // The lease must be valid at a time after the queries arrived.
+        final boolean isCovered = read > 0 && hasLease.getAsBoolean();
         for (PendingQuery query = latest.poll(); query != null; query = latest.poll())
         {
             if (isCovered)

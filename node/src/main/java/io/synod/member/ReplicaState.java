@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.member;
 
+import java.util.concurrent.TimeUnit;
 import java.util.function.IntToLongFunction;
 
 import org.agrona.DirectBuffer;
@@ -152,8 +153,23 @@ final class ReplicaState
         }
         snapshotAdapter = new SnapshotAdapter(identity, retention.inbox());
         bridge = mailbox == null ? null : new MachineBridge(
-            mailbox, replica, service, identity, peers, peerAdapter::versionOf, SystemNanoClock.INSTANCE);
+            mailbox, replica, service, identity, peers, peerAdapter::versionOf, this::hasLease);
         caughtUp = new CaughtUp(config, bridge, replica, membership, metrics);
+    }
+
+    private boolean hasLease()
+    {
+        readWallClock();
+        return replica.reads().isCovered(System.nanoTime());
+    }
+
+    /** The node's own wall clock extrapolates from the monotonic clock, so it would notice a suspension too late. */
+    private void readWallClock()
+    {
+        if (config.readLeaseNs() > 0)
+        {
+            replica.reads().wallClock(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
+        }
     }
 
     private void wakeReaders()
@@ -255,6 +271,7 @@ final class ReplicaState
             service.requireReaders(options.readers());
         }
         retention.release(member.snapshots.released.get());
+        readWallClock();
         membership.work(nowNs);
         if (!config.isNamed() && level.floor() < FeatureLevel.AUTOMATIC_FLOOR)
         {

@@ -120,7 +120,8 @@ final class NodeOptions
         .byDefault(Activation.AUTOMATIC));
     static final Option<Long> READ_LEASE = member(Option.of("readLease", DURATION,
         "How long a leader answers linearizable queries without asking a majority. A new leader waits this long " +
-        "before it acknowledges commands. Set it on all members. Unsafe where machines can be suspended.")
+        "before it acknowledges commands. Set it on all members. " +
+        "Unsafe if a virtual machine can be frozen with its clock.")
         .byDefault(0L).constraint("at most `timing.leaderTimeout`"));
     static final Option<Integer> PRIORITY = config(NodeConfig::priority, Option.of("priority", COUNT,
         "Lower numbers are preferred as leader, and take over once they have caught up. Each step delays a " +

@@ -168,9 +168,8 @@ public final class NodeSetup
     /**
      * Lets a leader answer linearizable queries for the length of a lease without confirming its leadership with a
      * majority. The cost is that a new leader waits equally long before it acknowledges commands. All members need the
-     * option; leaders use the smallest value among them. Leases assume that clocks run at almost the same rate, and
-     * that machines are not suspended: a leader that is paused together with its clock may return stale results when it
-     * resumes.
+     * option; leaders use the smallest value among them. Leases assume that clocks run at almost the same rate. A
+     * leader whose virtual machine is frozen together with its wall clock may return stale results when it resumes.
      *
      * @param lease up to {@code timing.leaderTimeout}; 0, the default, to confirm every query.
      * @return a copy.

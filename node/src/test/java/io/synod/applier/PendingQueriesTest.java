@@ -58,7 +58,7 @@ final class PendingQueriesTest
         assertEquals(Role.LEADER, leader.role());
         queries = new PendingQueries(leader, mailbox, client -> isClientThere,
             (connectionId, nonce, result, buffer, offset, length) -> sent.add(List.of(nonce, result, (long)length)),
-            cluster::nowNs);
+            () -> leader.reads().isCovered(cluster.nowNs()));
         session = leader.openSession();
         run(SECOND_NS / 10);
     }

@@ -34,6 +34,15 @@ public final class ReplicaReads
     }
 
     /**
+     * Reports the machine's wall clock, so that a lease also expires while the machine is suspended. With leases, call
+     * this with a new reading before each {@link Replica#doWork} and {@link #isCovered}.
+     */
+    public void wallClock(final long wallNs)
+    {
+        lease.wallClock(wallNs);
+    }
+
+    /**
      * Starts a read, and returns the number of the heartbeat round that must confirm this member's leadership.
      * Everything acknowledged to any client so far is in the slots up to the current {@link Replica#decidedThrough()}.
      * The read may be served from that state once {@link #confirmed()} reaches the round while this member still leads

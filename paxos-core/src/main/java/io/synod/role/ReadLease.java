@@ -11,6 +11,9 @@ import io.synod.quorum.CurrentMembership;
  * asking again. A newly elected leader waits until its predecessor's lease has expired: it proposes and replicates, but
  * decides nothing yet (section 12, in {@code docs/internals/protocol-reads.md}). So no member has to withhold its vote,
  * and no lease state has to survive a restart.
+ * <p>
+ * A lease must be valid on the monotonic clock, which stops while a machine is suspended, and on the wall clock, which
+ * can be set back.
  */
 @Internal
 public final class ReadLease
@@ -28,6 +31,8 @@ public final class ReadLease
     private int grantedEpoch;
     private long fromNs;
     private long untilNs;
+    private long wallNs;
+    private long untilWallNs;
     private long delayNs;
     private long electedNs;
     private long delayFromNs;
@@ -48,6 +53,17 @@ public final class ReadLease
     public long durationNs()
     {
         return durationNs;
+    }
+
+    /** Sets the latest reading of the wall clock. */
+    public void wallClock(final long newWallNs)
+    {
+        wallNs = newWallNs;
+    }
+
+    long wallNs()
+    {
+        return wallNs;
     }
 
     /**
@@ -91,10 +107,10 @@ public final class ReadLease
     }
 
     /**
-     * Starts a lease after a quorum has confirmed this leader. The lease runs from {@code askedNs}, a time before the
-     * leader asked for that confirmation, because the responses prove nothing about any later time.
+     * Starts a lease after a quorum has confirmed this leader. The lease runs from readings of both clocks from before
+     * the leader asked for that confirmation, because the responses prove nothing about any later time.
      */
-    void grant(final long ballot, final long askedNs)
+    void grant(final long ballot, final long askedNs, final long askedWallNs)
     {
         long leastNs = durationNs;
         final long others = MemberSet.without(membership.voters(), memberId);
@@ -106,12 +122,13 @@ public final class ReadLease
         grantedEpoch = membership.epoch();
         fromNs = askedNs;
         untilNs = askedNs + leastNs - leastNs / DRIFT_PARTS;
+        untilWallNs = askedWallNs + untilNs - askedNs;
     }
 
     /** Whether the lease is valid, so that no other leader can have decided anything and no quorum need be asked. */
     public boolean covers(final long ballot, final long nowNs)
     {
-        return nowNs < untilNs && ballot == grantedBallot && grantedEpoch == membership.epoch();
+        return nowNs < untilNs && wallNs < untilWallNs && ballot == grantedBallot && grantedEpoch == membership.epoch();
     }
 
     /** Whether it is time to renew the lease, so that later reads need not wait. */

@@ -26,6 +26,7 @@ public final class ReadRounds
     /** The last round that was sent to the peers. It was first sent at {@code askedNs}, and last at {@code sentNs}. */
     private long asked;
     private long askedNs;
+    private long askedWallNs;
     private long sentNs;
     private long answered;
 
@@ -99,6 +100,7 @@ public final class ReadRounds
         }
         asked = current;
         askedNs = nowNs;
+        askedWallNs = lease.wallNs();
         sentNs = nowNs;
         count(ballot);
         // If this member is a quorum on its own, send nothing. Otherwise every read would cause heartbeats.
@@ -112,7 +114,7 @@ public final class ReadRounds
         {
             answered = asked;
             confirmed = Math.max(confirmed, asked);
-            lease.grant(ballot, askedNs);
+            lease.grant(ballot, askedNs, askedWallNs);
         }
     }
 

@@ -99,7 +99,11 @@ final class SimApplier implements MemberServices
     void serve(final SimMember member, final ClientService service, final PeerIdentity identity)
     {
         bridge = new MachineBridge(
-            mailbox, replica, service, identity, member.wire, member::versionOf, member.clock::localNs);
+            mailbox, replica, service, identity, member.wire, member::versionOf, () ->
+            {
+                replica.reads().wallClock(member.clock.wallNs());
+                return replica.reads().isCovered(member.clock.localNs());
+            });
     }
 
     /** Called before the replica's duty cycle. */

@@ -340,6 +340,7 @@ final class SimMember extends SimPart
     private int work()
     {
         clientSide.poll();
+        replica.reads().wallClock(clock.wallNs());
         clientSide.begin(clock.localNs());
         final int workCount = clocks == null ? replica.doWork(clock.localNs(), clock.wallNs()) : clocks.work(this);
         if (replica.decidedThrough() > decidedBefore)

@@ -40,6 +40,8 @@ final class ClockNodes
         long wrongByNs;
         /** A paused node gets its frames later. */
         boolean isPaused;
+        /** How long the monotonic clock has been stopped. */
+        long suspendedNs;
         /** Whether the node acts as a release that knows no readings. */
         boolean isOld;
         boolean hasClients;
@@ -64,13 +66,14 @@ final class ClockNodes
             replica = new Replica(ReplicaConfig.defaults(id, new Membership(1, all, 0, Quorum.majority(count))),
                 journal, new PeerEncoder(identity, sink));
             adapter = new PeerAdapter(identity, replica.inbox());
-            clock = new ClusterClock(id, () -> nowNs, () -> trueNs() + wrongByNs);
+            clock = new ClusterClock(id, () -> nowNs - suspendedNs, () -> trueNs() + wrongByNs);
             clock.connect(replica.view(), identity, sink,
                 peer -> Math.min(adapter.versionOf(peer), ClockChannel.SINCE_VERSION - (node(peer).isOld ? 1 : 0)));
         }
 
-        private void step()
+        void step()
         {
+            replica.reads().wallClock(trueNs() + wrongByNs);
             for (UnsafeBuffer frame = frames.poll(); frame != null; frame = frames.poll())
             {
                 if (PeerAdapter.templateId(frame, 0, frame.capacity()) != ClockChannel.TEMPLATE_ID)
@@ -92,10 +95,16 @@ final class ClockNodes
             }
             else
             {
-                clock.work(nowNs);
-                clock.run(replica, replica.view(), nowNs, hasClients);
+                clock.work(nowNs - suspendedNs);
+                clock.run(replica, replica.view(), nowNs - suspendedNs, hasClients);
             }
             replica.onDurable(journal.tailPosition());
+        }
+
+        boolean hasLease()
+        {
+            replica.reads().wallClock(trueNs() + wrongByNs);
+            return replica.reads().isCovered(nowNs - suspendedNs);
         }
 
         /** How far the node's time is ahead of the true time. */
@@ -129,6 +138,20 @@ final class ClockNodes
         final long stepNs = nowNs;
         nowNs += TimeUnit.MILLISECONDS.toNanos(ms);
         node.clock.work(stepNs);
+    }
+
+    /** Stops a node with its monotonic clock. It keeps the frames that arrive in the first step, and no later ones. */
+    void suspendMs(final Node node, final long ms)
+    {
+        final long stepMs = TimeUnit.NANOSECONDS.toMillis(STEP_NS);
+        node.isPaused = true;
+        runMs(stepMs);
+        final List<UnsafeBuffer> arrived = List.copyOf(node.frames);
+        runMs(ms - stepMs);
+        node.frames.clear();
+        node.frames.addAll(arrived);
+        node.suspendedNs += TimeUnit.MILLISECONDS.toNanos(ms);
+        node.isPaused = false;
     }
 
     void runMs(final long ms)

@@ -35,6 +35,13 @@ final class ReadMutants
             "        askedNs = answered < asked ? nowNs : askedNs;\n" +
                 "        count(ballot);\n        final boolean isCovered"));
 
+    /** For {@link io.synod.scripts.SuspendedLeaderTest}. */
+    static final List<Mutant> SUSPENSIONS = List.of(
+        Mutant.of("A lease outlasts a suspension", "12, I18", "role/ReadLease.java", " && wallNs < untilWallNs", ""),
+        Mutant.of("A lease starts at the response on the wall clock", "12, I18", "role/ReadLease.java",
+            "untilWallNs = askedWallNs + ", "untilWallNs = wallNs + "),
+        Mutant.of("A lease runs on the wall clock alone", "12, I18", "role/ReadLease.java", "nowNs < untilNs && ", ""));
+
     private ReadMutants()
     {
     }
