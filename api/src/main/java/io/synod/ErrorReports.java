@@ -51,6 +51,14 @@ public final class ErrorReports
         overtaken.addAndGet(records);
     }
 
+    /** Warns that a reader that asked for the oldest retained command does not get the whole log. */
+    public void onStartTruncated(final String reader, final LogTruncatedException truncation)
+    {
+        log(Level.WARNING, reader + " starts without commands 1 to " + (truncation.firstSequence() - 1) +
+            ", which retention has deleted. If it builds state from them, that state is incomplete: use " +
+            "Start.sequence(1), which fails instead, and retain the whole log or load a snapshot first", null);
+    }
+
     /** Logs a message. The cause may be null. */
     public void log(final Level level, final String message, final Throwable cause)
     {

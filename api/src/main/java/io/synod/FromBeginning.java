@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod;
 
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 
 /**
  * A subscription that starts at the oldest retained command. It first asks for command 1. Whenever the log reports that
- * the requested command was truncated, it subscribes again at the log's first command. Once a command has been
- * delivered, a truncation would leave a gap, so the exception is passed to the caller.
+ * the requested command was truncated, it warns and subscribes again at the log's first command. Once a command has
+ * been delivered, a truncation would leave a gap, so the exception is passed to the caller.
  */
 final class FromBeginning extends DelegatingSubscription
 {
@@ -70,5 +71,6 @@ final class FromBeginning extends DelegatingSubscription
         }
         switchTo(log.subscribe(truncation.firstSequence(), handler));
         fromSequence = truncation.firstSequence();
+        new ErrorReports(Level.ALL).onStartTruncated("a reader of the log '" + log.logName() + "'", truncation);
     }
 }

@@ -4,8 +4,10 @@ package io.synod;
 import io.synod.failure.Reason;
 
 /**
- * Thrown when the next command of a {@link Subscription} has been truncated from the log. Subscribe again from
- * {@link #firstSequence}. An application that depends on the missing commands must first load a snapshot of its state.
+ * Thrown when the next command of a {@link Subscription} has been truncated from the log. An application that depends
+ * on the missing commands must load a snapshot of its state, and subscribe from the command after it. Any other can
+ * subscribe again from {@link Start#beginning} or {@link Start#now}. A named subscription skips the gap with {@link
+ * OrderedLog#subscribe(String, long, CommandHandler)}.
  */
 public final class LogTruncatedException extends SynodException
 {
@@ -23,8 +25,9 @@ public final class LogTruncatedException extends SynodException
     public LogTruncatedException(final long wantedSequence, final long firstSequence)
     {
         super(Reason.TRUNCATED, "command " + wantedSequence + " is no longer in the log, which starts at command " +
-            firstSequence + ": subscribe from " + firstSequence +
-            ", or load a snapshot first and subscribe from the command after it");
+            firstSequence + ", because retention has deleted it. If your state depends on the missing commands, load " +
+            "a snapshot of it and subscribe from the command after that. Otherwise subscribe from " +
+            "Start.beginning(), or move a named subscription to a later sequence");
         this.wantedSequence = wantedSequence;
         this.firstSequence = firstSequence;
     }
@@ -35,7 +38,10 @@ public final class LogTruncatedException extends SynodException
         return wantedSequence;
     }
 
-    /** Returns the first sequence that is still readable. More may be truncated before you subscribe again. */
+    /**
+     * Returns the first sequence that was readable when the gap was found. In a busy log, it is often truncated too by
+     * the time you subscribe again. {@link Start#beginning} follows such truncations.
+     */
     public long firstSequence()
     {
         return firstSequence;

@@ -40,7 +40,10 @@ public final class Start
         this.position = position;
     }
 
-    /** Returns a start at the oldest command that retention has kept. */
+    /**
+     * Returns a start at the oldest command that retention has kept. The reader logs a warning if that is not command
+     * 1. To rebuild state from the log, use {@code Start.sequence(1)}, which fails if any command is missing.
+     */
     public static Start beginning()
     {
         return BEGINNING;
@@ -56,7 +59,8 @@ public final class Start
     }
 
     /**
-     * Returns a start at the given command, which need not exist yet.
+     * Returns a start at the given command, which need not exist yet. If retention has deleted it, the reader fails
+     * with {@link LogTruncatedException} and delivers nothing.
      *
      * @param sequence the sequence of the first command to deliver.
      * @throws IllegalArgumentException if the sequence is less than 1.

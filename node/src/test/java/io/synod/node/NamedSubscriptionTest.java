@@ -92,7 +92,7 @@ final class NamedSubscriptionTest
     }
 
     /** A client whose subscriptions wait ten seconds for their last save when they close. */
-    private static SynodClient patientClient(final TestCluster cluster)
+    static SynodClient patientClient(final TestCluster cluster)
     {
         final ClientTimes usual = ClientTimes.defaults();
         return SynodClient.connect(ClientConfig.defaults(cluster.members()).withTimes(new ClientTimes(

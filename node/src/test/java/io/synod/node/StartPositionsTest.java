@@ -44,6 +44,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 final class StartPositionsTest
 {
     private static final int SEGMENT_LENGTH = 4 << 20;
+    private static final String SKIPPED = "starts without commands 1 to ";
 
     @TempDir
     private Path directory;
@@ -197,18 +198,41 @@ final class StartPositionsTest
     }
 
     @Test
+    void aNameKeepsTheBeginningIfItIsClosedAtOnce() throws Exception
+    {
+        try (TestCluster cluster = new TestCluster(directory, 1, null);
+            SynodClient client = NamedSubscriptionTest.patientClient(cluster))
+        {
+            append(client);
+            client.subscribe("polled", Start.beginning(), handler).close();
+            client.listen("listening", Start.beginning(), (sequence, timeNs, session, buffer, offset, length) ->
+            {
+                throw new IllegalStateException("the command is not handled");
+            }).close();
+            for (final String name : List.of("polled", "listening"))
+            {
+                final Subscription again = client.subscribe(name, Start.now(), handler);
+                append(client);
+                assertEquals(1, first(again).sequence(), name);
+            }
+        }
+    }
+
+    @Test
     void theBeginningFollowsTruncationButAGapIsReported() throws Exception
     {
         final RetentionConfig none = new RetentionConfig(0, RetentionConfig.ALL, SEGMENT_LENGTH, 0);
         final Function<NodeConfig, NodeSetup> setup =
             config -> NodeSetup.of(config.withSegmentLength(SEGMENT_LENGTH)).withRetention(none);
-        try (TestCluster cluster = new TestCluster(directory, 1, null, setup); SynodClient client = connect(cluster))
+        try (TestCluster cluster = new TestCluster(directory, 1, null, setup); SynodClient client = connect(cluster);
+            LoggedLines logged = new LoggedLines())
         {
             final SynodNode node = cluster.node(0);
             client.subscribe("early", Start.now(), handler).close();
             append(node);
             final Subscription slow = node.subscribe(Start.beginning(), handler);
             TestCluster.await("the first command", () -> slow.poll(1) == 1);
+            assertEquals(0, logged.count(SKIPPED), "no command is missing yet");
             while (firstFrom(node, Start.beginning()) <= 2)
             {
                 CompletableFuture<Long> last = null;
@@ -224,7 +248,9 @@ final class StartPositionsTest
             {
                 for (final Start start : List.of(Start.beginning(), Start.time(Instant.EPOCH)))
                 {
+                    final long warnings = logged.count(SKIPPED);
                     final long sequence = firstFrom(log, start);
+                    assertTrue(logged.count(SKIPPED) > warnings, start + " warns");
                     assertTrue(sequence >= oldest);
                     assertThrows(LogTruncatedException.class, () -> firstFrom(node, Start.sequence(sequence - 1)));
                 }
@@ -234,6 +260,13 @@ final class StartPositionsTest
                 }
             }
             assertTrue(first(client.subscribe("old", Start.time(Instant.EPOCH), handler)).sequence() >= oldest);
+            for (final OrderedLog log : List.of(node, client))
+            {
+                final String name = log.getClass().getSimpleName();
+                assertTrue(first(log.subscribe(name, Start.beginning(), handler)).sequence() >= oldest);
+                assertTrue(logged.count("the subscription '" + name + "' " + SKIPPED) > 0);
+                assertThrows(LogTruncatedException.class, () -> firstFrom(log, Start.sequence(1)));
+            }
         }
     }
 

@@ -310,6 +310,7 @@ final class PartitionFeed implements RecordSink
         {
             subscribe(GroupOffset.of(LogPosition.UNKNOWN_LOG, truncation.firstSequence()));
             oldestSequence = truncation.firstSequence();
+            reports.onStartTruncated("a consumer of partition " + assignment.partition() + " of " + topic, truncation);
             wake.run();
         }
         else if (whenOvertaken.isEmpty())

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.topics;
 
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,6 +19,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
+import java.util.logging.StreamHandler;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -393,6 +398,7 @@ class TopicListenerTest
             return firstRecordOf(topic).sequence() > 1;
         });
         final long end = topic.partitionLog(0).endSequence().get();
+        assertTrue(logOf(() -> firstRecordOf(topic)).contains("starts without commands 1 to "));
 
         final List<Long> sequences = new CopyOnWriteArrayList<>();
         try (TopicListener listener = topic.listen(
@@ -478,6 +484,24 @@ class TopicListenerTest
             assertEquals(1, consumer.poll(1, LEASE));
         }
         return records.get(0);
+    }
+
+    private static String logOf(final Callable<?> action) throws Exception
+    {
+        final ByteArrayOutputStream text = new ByteArrayOutputStream();
+        final StreamHandler handler = new StreamHandler(text, new SimpleFormatter());
+        final Logger logger = Logger.getLogger("io.synod");
+        logger.addHandler(handler);
+        try
+        {
+            action.call();
+        }
+        finally
+        {
+            logger.removeHandler(handler);
+            handler.close();
+        }
+        return text.toString(StandardCharsets.UTF_8);
     }
 
     private static List<String> headers(final TopicRecord<String> letter, final String... names)

@@ -15,7 +15,6 @@ import io.synod.Message;
 import io.synod.OrderedLog;
 import io.synod.Start;
 import io.synod.protocol.ConfigException;
-import io.synod.spring.SynodListener.From;
 import io.synod.topics.ConsumerOptions;
 import io.synod.topics.TopicListener;
 import io.synod.topics.TopicRecord;
@@ -58,7 +57,12 @@ final class ListenerSource
         errorPolicy = resolve("errorPolicy", annotation.errorPolicy());
         log = resolve("log", annotation.log());
         name = resolve("name", annotation.name());
-        from = annotation.from() == From.NOW ? Start.now() : Start.beginning();
+        from = switch (annotation.from())
+        {
+            case BEGINNING -> Start.beginning();
+            case NOW -> Start.now();
+            case FIRST -> Start.sequence(1);
+        };
 
         require(isTopic() || (group + concurrency + maxBatch + options).isEmpty(),
             "needs a topic for its group, concurrency, maxBatch or options; a log has one reader for each name");
@@ -143,7 +147,7 @@ final class ListenerSource
         all = concurrency.isEmpty() ? all : all.withThreads(Integer.parseInt(concurrency));
         all = maxBatch.isEmpty() ? all : all.withMaxBatch(Integer.parseInt(maxBatch));
         all = errorPolicy.isEmpty() ? all : all.withErrorPolicy(beans.getBean(errorPolicy, ErrorPolicy.class));
-        all = from.kind() == Start.Kind.NOW ? all.withStart(from) : all;
+        all = from.kind() == Start.Kind.BEGINNING ? all : all.withStart(from);
         // Spring's shutdown hook stops the listener, in the right lifecycle phase.
         return all.withoutShutdownHook();
     }

@@ -95,9 +95,14 @@ public @interface SynodListener
     /** The start of a listener that has no saved position. */
     enum From
     {
-        /** The oldest retained command. */
+        /** The oldest retained command. The listener logs a warning if that is not the first command. */
         BEGINNING,
         /** The end of the log. Application startup waits for a leader, and fails if there is none for 30 seconds. */
-        NOW
+        NOW,
+        /**
+         * Command 1, for a listener that rebuilds state. The listener stops if retention has deleted that command. With
+         * a name, application startup waits for a leader, as for {@link #NOW}.
+         */
+        FIRST
     }
 }

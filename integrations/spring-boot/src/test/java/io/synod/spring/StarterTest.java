@@ -98,6 +98,15 @@ class StarterTest
         }
     }
 
+    static final class Rebuilding extends Recorder
+    {
+        @SynodListener(from = From.FIRST)
+        void onText(final String text)
+        {
+            calls.add(text);
+        }
+    }
+
     static final class Picky extends Recorder
     {
         @SynodListener(name = "billing")
@@ -259,6 +268,25 @@ class StarterTest
                 await(() -> gauge(client, "synod.listener.failed") == 1);
                 final String failures = health(client).getDetails().get("failedListeners").toString();
                 assertTrue(failures.matches("(?s).*DecodingException.*\\b2\\b.*"), failures);
+            }
+        }
+    }
+
+    @Test
+    void aListenerFromTheFirstCommandRefusesATruncatedLog() throws Exception
+    {
+        try (ConfigurableApplicationContext member = applications.member(Newest.class,
+            "--synod.options.segmentLength=4m", "--synod.options.retention.bytes=0"))
+        {
+            await(() ->
+            {
+                append(member, "x".repeat(500_000));
+                return !member.getBean(SynodNode.class).metrics().contains("\nsynod_first_sequence 1\n");
+            });
+            try (ConfigurableApplicationContext client = applications.client(Rebuilding.class))
+            {
+                await(() -> health(client).getDetails().toString().contains("command 1 is no longer in the log"));
+                assertEquals(List.of(), List.copyOf(client.getBean(Recorder.class).calls));
             }
         }
     }

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
+import io.synod.ErrorReports;
 import io.synod.LogTruncatedException;
 import io.synod.Subscription;
 import io.synod.SynodException;
@@ -266,6 +267,10 @@ public final class NamedSubscription extends WaitingSubscription
             // was restored from a snapshot.
             commands = hasDeliveredNothing ? reader.apply(ex.firstSequence()) : peersReader.apply(next);
             isReadingFromPeers = !hasDeliveredNothing;
+            if (hasDeliveredNothing)
+            {
+                new ErrorReports(System.Logger.Level.ALL).onStartTruncated("the subscription '" + name + "'", ex);
+            }
             return 0;
         }
     }
@@ -387,7 +392,8 @@ public final class NamedSubscription extends WaitingSubscription
         {
             save(nowNs);
         }
-        while (commands != null && position.isWaiting() && fault.get() == null && !connection.hasFailed() &&
+        // Wait for the first position too, or the next reader of a new name would apply its own start.
+        while (position.isWaiting() && fault.get() == null && !connection.hasFailed() &&
             System.nanoTime() - startNs < 2 * times.retryIntervalNs())
         {
             core.onTime(System.nanoTime());

@@ -99,8 +99,10 @@ final class LocalTruncationTest
 
         final LogTruncatedException gone = assertThrows(LogTruncatedException.class, () -> subscription.poll(10));
 
-        assertEquals("command 2 is no longer in the log, which starts at command 8: subscribe from 8, or load a " +
-            "snapshot first and subscribe from the command after it", gone.getMessage());
+        assertEquals("command 2 is no longer in the log, which starts at command 8, because retention has deleted " +
+            "it. If your state depends on the missing commands, load a snapshot of it and subscribe from the " +
+            "command after that. Otherwise subscribe from Start.beginning(), or move a named subscription to a " +
+            "later sequence", gone.getMessage());
         assertEquals(2, subscription.nextSequence());
         subscription.close();
         assertEquals(0, subscription.poll(10));
