@@ -64,7 +64,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /**
  * Named logs that each release wrote open completely, and their readers and writers continue. The program
  * {@code released/LogsWriter.java} describes the data: the numbers 0 to 59, a third of them in snapshots. From 0.2.0
- * on, there is also the data of {@code ProducersWriter.java}, and from 0.3.0 on that of {@code ServicesWriter.java}.
+ * on, there is also the data of {@code ProducersWriter.java}, from 0.3.0 on {@code ServicesWriter.java}, and from 1.0.0
+ * on {@code GraphsWriter.java}.
+ * <p>
  * Each {@code writers-RELEASE.jar} has these programs as compiled against that release, and they must still run.
  */
 @Tag("slow")
@@ -76,7 +78,8 @@ final class ReleasedLogsTest
     private static final int PRODUCED = 20;
     private static final String RESTORED = "restored";
     /** Each release has added a writer. */
-    private static final List<String> WRITERS = List.of("LogsWriter", "ProducersWriter", "ServicesWriter");
+    private static final List<String> WRITERS =
+        List.of("LogsWriter", "ProducersWriter", "ServicesWriter", "GraphsWriter");
 
     @TempDir
     private Path directory;
@@ -86,7 +89,7 @@ final class ReleasedLogsTest
 
     static List<String> releases()
     {
-        return List.of("0.1.0", "0.2.0", "0.3.0");
+        return List.of("0.1.0", "0.2.0", "0.3.0", "1.0.0");
     }
 
     private static List<String> writersOf(final String release)
@@ -199,10 +202,12 @@ final class ReleasedLogsTest
     {
         final NodeBuilder builder = SynodNode.builder(0, members, directory.resolve(name)).http(http);
         ReleasedData.NAMED_LOGS_OPTIONS.forEach(builder::option);
-        if (writersOf(release).contains("ServicesWriter"))
+        for (final String writer : writersOf(release))
         {
-            final Object kinds = writers.loadClass("ServicesWriter").getConstructor().newInstance();
-            ((Function<Path, List<MachineKind>>)kinds).apply(directory).forEach(builder::machineKind);
+            if (writers.loadClass(writer).getConstructor().newInstance() instanceof Function<?, ?> kinds)
+            {
+                ((Function<Path, List<MachineKind>>)kinds).apply(directory).forEach(builder::machineKind);
+            }
         }
         return builder.start();
     }
@@ -230,6 +235,10 @@ final class ReleasedLogsTest
         if (writersOf(release).contains("ServicesWriter"))
         {
             ServicesWriterChecks.checkAll(node.logs(), node.config().dataDirectory().endsWith(RESTORED));
+        }
+        if (writersOf(release).contains("GraphsWriter"))
+        {
+            GraphsWriterChecks.checkAll(node.logs());
         }
     }
 
