@@ -85,8 +85,8 @@ final class CompareCommand extends LoadCommand
         {
             return leaveOut(Build.title(name), "build it with ./mvnw -Pcontenders -DskipTests package");
         }
-        return options.classPaths().load(name).isInstalled(options.settingsOf(name)) ||
-            leaveOut(Build.title(name), "install its server");
+        return options.classPaths().load(name).obstacle(options.settingsOf(name))
+            .map(obstacle -> leaveOut(Build.title(name), obstacle)).orElse(true);
     }
 
     private boolean leaveOut(final String part, final String remedy)

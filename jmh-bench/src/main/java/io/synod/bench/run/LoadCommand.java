@@ -57,6 +57,11 @@ abstract class LoadCommand extends Scenario
     {
         options.check();
         final List<Build> builds = options.classPaths().builds(contenders(), options.older);
+        for (final Build build : builds)
+        {
+            final Optional<String> obstacle = build.contender().obstacle(options.settingsOf(build.name()));
+            require(obstacle.isEmpty(), "--against " + build.name() + ": " + obstacle.orElse(""));
+        }
         results = new Results(builds.stream().map(Build::name).toList(), cases(), new ArrayList<>());
         report = new Report(options, command(), builds, results, turns, new ArrayList<>());
         try

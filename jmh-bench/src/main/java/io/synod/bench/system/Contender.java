@@ -59,10 +59,10 @@ public interface Contender
         return false;
     }
 
-    /** Whether the programs that the system needs are installed, given the options of {@link ClusterSetup}. */
-    default boolean isInstalled(final Map<String, String> options)
+    /** Returns why the system cannot run with the options of {@link ClusterSetup}, such as a missing program. */
+    default Optional<String> obstacle(final Map<String, String> options)
     {
-        return true;
+        return Optional.empty();
     }
 
     /** Whether this is another project's message broker, which broadcasts with its own default durability. */

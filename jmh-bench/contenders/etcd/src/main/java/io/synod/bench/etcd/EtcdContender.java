@@ -1,34 +1,37 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.etcd;
 
-import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import io.synod.bench.system.Client;
 import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.ClusterSetup.FailOver;
 import io.synod.bench.system.Contender;
 import io.synod.bench.system.Member;
+import io.synod.bench.system.ServerProgram;
 
 /** Runs an etcd server as a child of each member process, and connects with etcd's Java client. */
 public class EtcdContender implements Contender
 {
-    /** The name of the option that gives the path of the etcd executable. */
-    private static final String PROGRAM = "etcd.program";
-    private static final String USUAL_PROGRAM = "etcd";
+    private static final ServerProgram PROGRAM = new ServerProgram("etcd.program", "etcd", "etcd-server");
     private static final int PEER_PORT = 1;
 
     @Override
     public String name()
     {
-        final boolean isInstalled = Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-            .anyMatch(directory -> Files.isExecutable(Path.of(directory, USUAL_PROGRAM)));
-        return isInstalled ? "etcd" : "etcd-not-installed";
+        return "etcd";
+    }
+
+    @Override
+    public Optional<String> obstacle(final Map<String, String> options)
+    {
+        return PROGRAM.obstacle(options);
     }
 
     @Override
@@ -62,7 +65,7 @@ public class EtcdContender implements Contender
         final String peers = IntStream.range(0, setup.members())
             .mapToObj(id -> "member-" + id + "=" + url(setup, id, PEER_PORT)).collect(Collectors.joining(","));
         final List<String> command = List.of(
-            setup.options().getOrDefault(PROGRAM, USUAL_PROGRAM),
+            PROGRAM.path(setup.options()),
             "--name", "member-" + memberId,
             "--data-dir", directory.resolve("etcd").toString(),
             "--listen-client-urls", url(setup, memberId, 0),

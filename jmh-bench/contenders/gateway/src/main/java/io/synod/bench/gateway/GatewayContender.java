@@ -4,6 +4,8 @@ package io.synod.bench.gateway;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Map;
+import java.util.Optional;
 
 import io.synod.bench.etcd.EtcdContender;
 import io.synod.bench.synod.SynodContender;
@@ -22,6 +24,12 @@ public final class GatewayContender extends EtcdContender
     public String name()
     {
         return "gateway";
+    }
+
+    @Override
+    public Optional<String> obstacle(final Map<String, String> options)
+    {
+        return Optional.empty();
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -14,15 +15,15 @@ import io.synod.bench.system.Client;
 import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.Contender;
 import io.synod.bench.system.Member;
+import io.synod.bench.system.ServerProgram;
 import io.synod.bench.system.Subscribers;
 import io.synod.testkit.JavaProcess;
 
 /** Runs a NATS JetStream server as a child of each member process, and connects with the NATS Java client. */
 public final class NatsContender implements Contender
 {
-    /** The name of the option that gives the path of the nats-server executable. */
-    private static final String PROGRAM = "nats.program";
-    private static final String DEBIAN_PROGRAM = "/usr/sbin/nats-server";
+    private static final ServerProgram PROGRAM =
+        new ServerProgram("nats.program", "/usr/sbin/nats-server", "nats-server");
     private static final int ROUTE_PORT = 1;
 
     private String version;
@@ -56,11 +57,7 @@ public final class NatsContender implements Contender
     @Override
     public Member startMember(final ClusterSetup setup, final int memberId) throws IOException
     {
-        final String program = program(setup.options());
-        if (!isInstalled(setup.options()))
-        {
-            throw new IOException(program + " is missing: install nats-server, or use --set " + PROGRAM + "=PATH");
-        }
+        final String program = PROGRAM.path(setup.options());
         final Path directory = Files.createDirectories(setup.directoryOf(memberId));
         final Path config = Files.writeString(directory.resolve("nats.conf"), config(setup, memberId));
         // No single server is the leader, as each leads some streams. Report member 0 arbitrarily.
@@ -106,14 +103,9 @@ public final class NatsContender implements Contender
     }
 
     @Override
-    public boolean isInstalled(final Map<String, String> options)
+    public Optional<String> obstacle(final Map<String, String> options)
     {
-        return Files.isExecutable(Path.of(program(options)));
-    }
-
-    private static String program(final Map<String, String> options)
-    {
-        return options.getOrDefault(PROGRAM, DEBIAN_PROGRAM);
+        return PROGRAM.obstacle(options);
     }
 
     /** Asks the program only once, because the report is written after each measurement. */
@@ -123,7 +115,8 @@ public final class NatsContender implements Contender
         {
             if (version == null)
             {
-                version = JavaProcess.outputOf(new ProcessBuilder(program(setup.options()), "--version")).strip();
+                version =
+                    JavaProcess.outputOf(new ProcessBuilder(PROGRAM.path(setup.options()), "--version")).strip();
             }
             return version;
         }
