@@ -23,7 +23,7 @@ public interface Codec<T>
      * Converts a value to a command.
      *
      * @param value the value; never null.
-     * @return the command, which the codec must not change afterwards.
+     * @return the command. It is copied before the append returns, so the calling thread may reuse the array.
      * @throws Exception if the value cannot be encoded. Nothing is appended.
      */
     byte[] encode(T value) throws Exception;

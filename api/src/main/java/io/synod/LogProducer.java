@@ -58,10 +58,10 @@ public interface LogProducer extends AutoCloseable
     long lastNumber();
 
     /**
-     * Appends a command, unless it is a duplicate. Blocks while several thousand appends are unacknowledged.
+     * Appends a command, unless it is a duplicate. Blocks for capacity like {@link OrderedLog#append}.
      *
      * @param number  at least 1, and at most one more than the highest number so far.
-     * @param command the command. Do not change it before the future is done.
+     * @param command the command, which is copied.
      * @return the command's sequence, which for a duplicate is the sequence of the original; or
      *         {@link #UNKNOWN_SEQUENCE}.
      * @throws InterruptedException if this thread is interrupted while it waits for capacity.

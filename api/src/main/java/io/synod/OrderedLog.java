@@ -27,6 +27,9 @@ import io.synod.failure.Reason;
  * </ul>
  * To wrap a log, extend {@link ForwardingLog}.
  * <p>
+ * <b>Arrays.</b> Every method has finished with its arrays when it returns, so the caller may reuse them. A future's
+ * result is an array that nothing else refers to.
+ * <p>
  * <b>Threads.</b> Any thread may call these methods. An appender, querier or subscription must be used by one thread,
  * but any thread may close it.
  */
@@ -314,17 +317,18 @@ public interface OrderedLog extends AutoCloseable
 
     /**
      * Appends a command. This is the simplest way to append; {@link #newAppender} has lower latency. An I/O thread
-     * sends the commands in call order. If several thousand commands are unacknowledged, this method blocks until there
-     * is capacity.
+     * sends the commands in call order. This method blocks while 4,096 commands are waiting, or while they fill this
+     * log's part of the process's memory for requests. That is a sixteenth of the heap, unless the system property
+     * {@code synod.queueMemory} sets it.
      * <p>
      * <b>Timeouts.</b> The future has no timeout, and also waits while there is no leader.
      * {@link CompletableFuture#orTimeout} stops the wait but does not cancel the command, which may still be appended.
      * <p>
      * <b>Callbacks</b> run on dedicated daemon threads, so they may block, throw, append, wait for other futures, and
-     * close the log. They run one at a time, in command order. If one takes longer than 100 ms, later callbacks run
-     * concurrently with it, on up to 64 threads.
+     * close the log. They start in command order, one at a time. But if one has not returned after 100 ms, even because
+     * of a garbage collection, later callbacks overtake it, on up to 64 threads. Use a listener if the order matters.
      *
-     * @param command the command. Do not change it before the future is done.
+     * @param command the command, which is copied.
      * @return the command's sequence. The future fails with {@link UnknownOutcomeException} if it is unknown whether
      *         the command is in the log, with {@link IllegalArgumentException} if the command is too long, and with
      *         {@link IllegalStateException} if it was not sent.
@@ -416,7 +420,7 @@ public interface OrderedLog extends AutoCloseable
      * Appends a command like {@link #append}, and returns the state machine's result. All members must run the state
      * machine. The command is applied exactly once, and its result is delivered even across failovers.
      *
-     * @param command the command. Do not change it before the future is done.
+     * @param command the command, which is copied.
      * @return the bytes that the state machine passed to {@link ReplicatedStateMachine.Reply#reply}; empty if it did
      *     not reply. The future fails as for {@link #append}. It also fails with {@link UnknownOutcomeException} if the
      *     command is in the log but its result was lost, because the session closed or because too many large results
@@ -432,7 +436,7 @@ public interface OrderedLog extends AutoCloseable
      * Like {@link #submit(byte[])}, but transforms the result before the future completes. This is faster than
      * {@link CompletableFuture#thenApply}, because the I/O thread wakes a waiting caller directly.
      *
-     * @param command the command. Do not change it before the future is done.
+     * @param command the command, which is copied.
      * @param next    receives the result and null, or null and the failure. It may run on the shared I/O thread, so it
      *                must be quick and must not block.
      * @param <T>     the type of the transformed result.
@@ -451,7 +455,7 @@ public interface OrderedLog extends AutoCloseable
      * Later commands and linearizable queries see its effect. Its callbacks may run before the callbacks of earlier
      * submitted commands.
      *
-     * @param command the command. Do not change it before the future is done.
+     * @param command the command, which is copied.
      * @return a future that completes once the command is in the log, so that all members will apply it. It fails as
      *         for {@link #append}.
      * @throws InterruptedException if this thread is interrupted while it waits for capacity.

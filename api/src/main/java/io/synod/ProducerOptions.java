@@ -84,6 +84,7 @@ public final class ProducerOptions
     /**
      * Lifts the client's limits on an atomic append, so that it may have whatever the leader accepts in one entry. A
      * longer one still fails with {@code TOO_LONG}, but only after it was sent, and the appends behind it fail too.
+     * The client does not limit the bytes of the atomic appends in flight either, so the caller must do that.
      */
     @Internal
     public ProducerOptions withLongAppends()

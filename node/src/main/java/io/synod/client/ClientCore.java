@@ -281,6 +281,25 @@ public final class ClientCore extends MemberCore
         return sessionId() != 0 && members.leader() != Members.NOBODY;
     }
 
+    /** Holds back the commands or queries that have not been sent yet, while their answers could not be stored. */
+    public void pause(final boolean areCommandsPaused, final boolean areQueriesPaused)
+    {
+        sender.pause(areCommandsPaused);
+        queries.pause(areQueriesPaused);
+    }
+
+    /** The size of the buffer for commands, in bytes. */
+    public int bufferLength()
+    {
+        return commands.bufferLength();
+    }
+
+    /** Frees the buffer for commands, if it is large and empty. */
+    public void trim()
+    {
+        commands.trim();
+    }
+
     public QueryCore queries()
     {
         return queries;

@@ -73,6 +73,16 @@ final class PendingCommands
         return window.size();
     }
 
+    int bufferLength()
+    {
+        return window.buffer().capacity();
+    }
+
+    void trim()
+    {
+        window.trim();
+    }
+
     /** The longest command in bytes: the minimum of the leader's limit, a frame's payload and the request buffer. */
     int maxCommandLength()
     {

@@ -49,6 +49,7 @@ public final class QueryCore
     private final ArrayDeque<PendingQuery> forReader = new ArrayDeque<>();
     private final ArrayDeque<PendingQuery> spare = new ArrayDeque<>();
     private final AnswerLengths lengths = AnswerLengths.ofQueries();
+    private boolean isPaused;
     private long lastId;
     private long knownChanges;
     private long sweptNs;
@@ -67,6 +68,12 @@ public final class QueryCore
         this.links = links;
         this.nearest = nearest;
         retryIntervalNs = times.retryIntervalNs();
+    }
+
+    /** No query is sent while this is paused. */
+    void pause(final boolean isPausedNow)
+    {
+        isPaused = isPausedNow;
     }
 
     public int waiting()
@@ -244,7 +251,7 @@ public final class QueryCore
 
     private boolean hasCapacityFor(final PendingQuery query)
     {
-        return inFlight[query.isForLeader() ? 1 : 0] < lengths.limit() || isAhead(query);
+        return !isPaused && (inFlight[query.isForLeader() ? 1 : 0] < lengths.limit() || isAhead(query));
     }
 
     private boolean send(final PendingQuery query)

@@ -22,6 +22,7 @@ final class RequestSender
     private long sessionId;
     private long sessionBase;
     private boolean isHeld;
+    private boolean isPaused;
     private long nextToSend = 1;
     /** The greatest id of a request that was sent in this session. */
     private long sentThrough;
@@ -74,6 +75,12 @@ final class RequestSender
     void resume()
     {
         isHeld = false;
+    }
+
+    /** While it is paused, the sender only repeats requests. */
+    void pause(final boolean isPausedNow)
+    {
+        isPaused = isPausedNow;
     }
 
     boolean isHeld()
@@ -224,6 +231,10 @@ final class RequestSender
     private boolean sendNext(final int maxCommandLength, final long nowNs)
     {
         if (members.leader() == Members.NOBODY || sessionId == 0 || isHeld)
+        {
+            return false;
+        }
+        if (isPaused && nextToSend > sentThrough)
         {
             return false;
         }

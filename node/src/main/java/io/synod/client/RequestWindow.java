@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.TreeMap;
 
+import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -31,6 +32,8 @@ final class RequestWindow
     private static final int MAX_LONG_REQUESTS = 1 << 17;
     private static final int MIN_REQUESTS = 16;
     private static final int MIN_BYTES = 1 << 10;
+    /** A buffer up to this size survives {@link #trim}, because the next requests would allocate it again. */
+    private static final int KEPT_BYTES = 16 << 10;
 
     private final int maxBytes;
     /** The size of each atomic append, by the id of its first request. */
@@ -209,11 +212,27 @@ final class RequestWindow
             positions[(int)id & requestMask] = position;
             position += HEAD_LENGTH + length(id);
         }
-        bytes = more;
-        byteMask = more.capacity() - 1;
+        replaceBuffer(more);
         headPosition = 0;
         tailPosition = position;
         return fits(length);
+    }
+
+    /** Replaces a large buffer with the smallest one, if there is no request. */
+    void trim()
+    {
+        if (isEmpty() && bytes.capacity() > KEPT_BYTES)
+        {
+            replaceBuffer(new UnsafeBuffer(ByteBuffer.allocateDirect(MIN_BYTES)));
+        }
+    }
+
+    /** Frees the old buffer at once. The garbage collector could not, because checksums cache views of it. */
+    private void replaceBuffer(final UnsafeBuffer next)
+    {
+        BufferUtil.free(bytes);
+        bytes = next;
+        byteMask = next.capacity() - 1;
     }
 
     /** Removes the oldest request. If it starts an atomic append, the caller must remove the rest of it too. */

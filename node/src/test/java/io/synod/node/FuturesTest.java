@@ -1,16 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.node;
 
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,6 +22,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.synod.Codec;
+import io.synod.Listener;
+import io.synod.LogProducer;
+import io.synod.Start;
 import io.synod.journal.Durability;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -132,6 +139,50 @@ final class FuturesTest
             assertTrue(waiting.stream().noneMatch(CompletableFuture::isDone));
             assertInstanceOf(RejectedExecutionException.class,
                 assertThrows(ExecutionException.class, alone.appendAsync(new byte[8])::get).getCause());
+        }
+    }
+
+    @Test
+    void theCallerMayReuseItsArrayAtOnce() throws Exception
+    {
+        final ByteBuffer scratch = ByteBuffer.allocate(Long.BYTES);
+        final Codec<Long> reusing = Codec.of(value -> scratch.putLong(0, value).array(), bytes -> 0L);
+        final List<Future<?>> futures = new ArrayList<>();
+        for (long sequence = 1; sequence <= 900; sequence += 3)
+        {
+            futures.add(node.append(scratch.putLong(0, sequence).array()));
+            futures.add(node.appendAsync(scratch.putLong(0, sequence + 1).array()));
+            futures.add(node.append(sequence + 2, reusing));
+        }
+        Bus.get(futures.get(futures.size() - 1));
+        try (LogProducer producer = Bus.get(node.openProducer("reusing")))
+        {
+            for (long number = 1; number <= 100; number++)
+            {
+                futures.add(producer.append(number, scratch.putLong(0, 900 + number).array()));
+            }
+            Bus.get(futures.get(futures.size() - 1));
+        }
+
+        final List<Long> values = new ArrayList<>();
+        try (Listener listener = node.listen(Start.sequence(1), Codec.bytes(),
+            message -> values.add(ByteBuffer.wrap(message.value()).getLong())))
+        {
+            assertTrue(listener.awaitHandled(1000, Bus.LONG));
+        }
+        assertEquals(LongStream.rangeClosed(1, 1000).boxed().toList(), values);
+    }
+
+    @Test
+    void longCommandsFillOnlyAPartOfTheHeap()
+    {
+        final byte[] command = new byte[1 << 20];
+        try (SynodNode alone = builder(2).start())
+        {
+            for (long bytes = 0; !alone.appendAsync(command).isDone(); bytes += command.length)
+            {
+                assertTrue(bytes <= Runtime.getRuntime().maxMemory() / 32, bytes + " bytes are waiting");
+            }
         }
     }
 

@@ -17,6 +17,7 @@ import java.util.function.Function;
 import org.agrona.collections.Long2ObjectHashMap;
 
 import io.synod.OrderedLog;
+import io.synod.support.QueueMemory;
 import io.synod.tree.Applied;
 import io.synod.tree.TreeFollower;
 import io.synod.tree.TreeRequest.Origin;
@@ -52,7 +53,8 @@ final class TreeChannel implements TreeFollower
      * commands that ignore this limit.
      */
     static final int MAX_PENDING = 3_000;
-    static final int MAX_PENDING_BYTES = 16 << 20;
+    /** Likewise, half of the bytes at which submitting would block. */
+    static final int MAX_PENDING_BYTES = (int)Math.min(16 << 20, QueueMemory.bytes() / 4);
 
     private final OrderedLog log;
     private final Executor loop;

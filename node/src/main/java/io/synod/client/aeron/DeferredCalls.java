@@ -12,6 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.AckHandler;
 import io.synod.Acknowledged;
 import io.synod.AnswerHandler;
+import io.synod.support.QueueMemory;
 
 /**
  * The outcomes and answers that the {@link BackgroundPoller} has received, kept in order for the application's next
@@ -29,6 +30,7 @@ final class DeferredCalls
     private final Queue<BiConsumer<AckHandler, AnswerHandler>> calls = new ArrayDeque<>();
     /** The view of an answer that is passed to handlers. It ends where the answer ends, and is emptied afterwards. */
     private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
+    private final long maxBytes = Math.min(MAX_BYTES, 2 * QueueMemory.bytes());
     private Ack spare;
     private int outcomeCount;
     private long lastOutcomeId;
@@ -57,7 +59,7 @@ final class DeferredCalls
     /** Whether no further answers may be received before the application has polled. */
     boolean isOutOfSpace()
     {
-        return bytes >= MAX_BYTES;
+        return bytes >= maxBytes;
     }
 
     /** The number of commands whose outcome the application has not seen yet. */

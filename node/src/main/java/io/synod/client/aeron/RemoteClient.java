@@ -29,8 +29,10 @@ import static io.synod.client.ClientCore.NO_QUERIES;
  */
 public final class RemoteClient extends ExclusiveHandle implements Appender
 {
+    /** The limit on the bytes of unacknowledged commands, and so also on the length of one. */
+    public static final int MAX_BYTES = 16 << 20;
+
     private static final int MAX_REQUESTS = 1 << 13;
-    private static final int MAX_BYTES = 16 << 20;
 
     @FunctionalInterface
     private interface Request

@@ -3,13 +3,14 @@ package io.synod.client.futures;
 
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 
 import io.synod.SynodException;
 import io.synod.client.aeron.AdminCall;
 import io.synod.client.aeron.LogRoute;
 import io.synod.client.aeron.RemoteClient;
 import io.synod.failure.Reason;
+import io.synod.support.QueueMemory;
 
 /** Passes administrative calls from any thread to the polling thread, which runs them one at a time. */
 final class AdminQueue
@@ -18,7 +19,11 @@ final class AdminQueue
     {
     }
 
-    private final Queue<Pending> added = new ConcurrentLinkedQueue<>();
+    /** The memory that a call and its futures take at most. */
+    private static final int CALL_BYTES = 1 << 10;
+
+    private final Queue<Pending> added =
+        new LinkedBlockingQueue<>((int)Math.min(Integer.MAX_VALUE, QueueMemory.bytes() / CALL_BYTES));
     /** The call whose request has been started, or null. Used only by the polling thread. */
     private Pending begun;
     private volatile boolean isClosed;
@@ -28,7 +33,11 @@ final class AdminQueue
     CompletableFuture<Void> add(final AdminCall call)
     {
         final Pending pending = new Pending(call, new CompletableFuture<>());
-        added.add(pending);
+        if (!added.offer(pending))
+        {
+            pending.over.completeExceptionally(new BackPressureException("nothing was sent: " + added.size() +
+                " lookups or administrative calls are waiting. Try again when some have completed"));
+        }
         if (isClosed)
         {
             failAll();

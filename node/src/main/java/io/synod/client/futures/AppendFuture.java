@@ -4,7 +4,6 @@ package io.synod.client.futures;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
@@ -22,21 +21,36 @@ import io.synod.support.Uncaught;
  */
 final class AppendFuture<T> extends ExplainedFuture<T>
 {
+    /** The queue that limits the futures, including those whose callbacks are pending. */
+    interface Owner
+    {
+        Owner NONE = answerLength -> {};
+
+        /** Called when the callbacks start. */
+        void onCallbacks(int answerLength);
+
+        /** Called with 1 before a thread waits for the outcome, and with -1 afterwards. */
+        default void onWaiting(final int change)
+        {
+            // Only a queue that pauses needs to know.
+        }
+    }
+
+    /** The length of the answer that this future retains. Set before the future is passed to the callbacks. */
+    int answerLength;
+
     /**
      * The future that threads wait on. It has no callbacks. The first outcome wins, even if the application sets it by
      * completing or cancelling this future.
      */
     private final CompletableFuture<T> outcome = new CompletableFuture<>();
-    private final Semaphore permits;
+    private final Owner owner;
 
-    /**
-     * The request's permit is returned to {@code permits} only when the callbacks start, which bounds the number of
-     * pending callbacks. {@code waitCause} explains timeouts.
-     */
-    AppendFuture(final Semaphore permits, final Supplier<WaitCause> waitCause)
+    /** {@code waitCause} explains timeouts. */
+    AppendFuture(final Owner owner, final Supplier<WaitCause> waitCause)
     {
         super(waitCause);
-        this.permits = permits;
+        this.owner = owner;
     }
 
     /** Sets the outcome, which is {@code value} if {@code failure} is null. Wakes waiters, but runs no callbacks. */
@@ -57,7 +71,7 @@ final class AppendFuture<T> extends ExplainedFuture<T>
     {
         try
         {
-            permits.release();
+            owner.onCallbacks(answerLength);
             final Throwable reason = failure();
             if (reason == null)
             {
@@ -103,19 +117,43 @@ final class AppendFuture<T> extends ExplainedFuture<T>
     @Override
     public T get() throws InterruptedException, ExecutionException
     {
-        return outcome.get();
+        owner.onWaiting(1);
+        try
+        {
+            return outcome.get();
+        }
+        finally
+        {
+            owner.onWaiting(-1);
+        }
     }
 
     @Override
     T await(final long timeout, final TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException
     {
-        return outcome.get(timeout, unit);
+        owner.onWaiting(1);
+        try
+        {
+            return outcome.get(timeout, unit);
+        }
+        finally
+        {
+            owner.onWaiting(-1);
+        }
     }
 
     @Override
     public T join()
     {
-        return outcome.join();
+        owner.onWaiting(1);
+        try
+        {
+            return outcome.join();
+        }
+        finally
+        {
+            owner.onWaiting(-1);
+        }
     }
 
     @Override

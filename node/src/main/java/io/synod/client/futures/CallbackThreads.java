@@ -50,6 +50,12 @@ final class CallbackThreads implements Callbacks
         timer = CompletableFuture.delayedExecutor(slowCallbackMs, TimeUnit.MILLISECONDS, Runnable::run);
     }
 
+    /** Whether the caller runs the callbacks of any client. */
+    static boolean isCurrent()
+    {
+        return Thread.currentThread() instanceof Worker;
+    }
+
     @Override
     public void add(final AppendFuture<?> future)
     {

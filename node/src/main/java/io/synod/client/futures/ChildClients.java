@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.collections.ArrayListUtil;
 
 import io.synod.client.aeron.RemoteClient;
+import io.synod.support.QueueMemory;
 
 /**
  * The {@link FutureClient}s of named logs and producers ("children"), polled by the thread of the main log's client
@@ -46,6 +47,9 @@ final class ChildClients
     /** Connections whose sessions are being closed. */
     private final List<RemoteClient> leaving = new ArrayList<>();
     private long sweptNs = System.nanoTime();
+    /** While the children's request buffers are larger than this together, each is freed as soon as it is empty. */
+    private final long maxBuffersLength = QueueMemory.bytes();
+    private long buffersLength;
 
     ChildClients(final Runnable wakeParent)
     {
@@ -109,6 +113,7 @@ final class ChildClients
                 child.isPresent = false;
                 ArrayListUtil.fastUnorderedRemove(present, child);
             }
+            limitBuffer(child);
             if (!child.isPresent || child.client.isResting())
             {
                 child.isBusy = false;
@@ -116,6 +121,17 @@ final class ChildClients
             }
         }
         return workCount;
+    }
+
+    private void limitBuffer(final Child child)
+    {
+        if (child.isPresent && buffersLength > maxBuffersLength)
+        {
+            child.client.trim();
+        }
+        final int length = child.client.bufferLength();
+        buffersLength += length - child.bufferLength;
+        child.bufferLength = length;
     }
 
     private static boolean tryClose(final RemoteClient connection)
@@ -169,6 +185,7 @@ final class ChildClients
         private volatile boolean isDue;
         private volatile boolean isClosed;
         private long usedNs;
+        private int bufferLength;
         private boolean isPresent;
         private boolean isBusy;
         private boolean isOver;

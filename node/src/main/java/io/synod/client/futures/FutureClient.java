@@ -2,7 +2,6 @@
 package io.synod.client.futures;
 
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -18,6 +17,7 @@ import io.synod.client.aeron.RemoteClient;
 import io.synod.client.aeron.WaitCause;
 import io.synod.failure.Reason;
 import io.synod.support.Causes;
+import io.synod.support.QueueMemory;
 import io.synod.transport.client.StartFound;
 
 /**
@@ -28,9 +28,11 @@ import io.synod.transport.client.StartFound;
 public final class FutureClient implements Agent, AutoCloseable
 {
     private static final long END_LOOKUP_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final WaitCause SLOW_CALLBACKS = new WaitCause(Reason.TIMED_OUT, "the client sends nothing while " +
+        "earlier responses wait for their callbacks. Make the callbacks faster, or raise " + QueueMemory.PROPERTY);
 
     private final Supplier<RemoteClient> clients;
-    private final Callbacks callbacks;
+    private final ClientContext context;
     /** Separate queues, so that a query that waits for a later command does not block that command. */
     private final RequestQueue commands;
     private final RequestQueue queries;
@@ -47,12 +49,12 @@ public final class FutureClient implements Agent, AutoCloseable
     FutureClient(
         final Supplier<RemoteClient> clients,
         final Function<FutureClient, Polled> start,
-        final Callbacks callbacks)
+        final ClientContext context)
     {
         this.clients = clients;
-        this.callbacks = callbacks;
-        commands = new RequestQueue(callbacks, this::waitCause, this::wake);
-        queries = new RequestQueue(callbacks, this::waitCause, this::wake);
+        this.context = context;
+        commands = new RequestQueue(context, this::waitCause, this::wake);
+        queries = new RequestQueue(context, this::waitCause, this::wake);
         polled = start.apply(this);
     }
 
@@ -78,6 +80,10 @@ public final class FutureClient implements Agent, AutoCloseable
 
     private WaitCause waitCause()
     {
+        if (commands.isBackedUp() || queries.isBackedUp())
+        {
+            return SLOW_CALLBACKS;
+        }
         final RemoteClient started = client;
         return started == null ? WaitCause.CONNECTING : started.waitCause();
     }
@@ -122,14 +128,14 @@ public final class FutureClient implements Agent, AutoCloseable
     @SuppressWarnings("FutureReturnValueIgnored")
     <T> CompletableFuture<T> call(final AdminCall call, final Supplier<T> result)
     {
-        final AppendFuture<T> future = new AppendFuture<>(new Semaphore(0), this::waitCause);
+        final AppendFuture<T> future = new AppendFuture<>(AppendFuture.Owner.NONE, this::waitCause);
         final CompletableFuture<Void> over = call(call);
         future.whenComplete((value, failure) -> over.cancel(false));
         over.thenApply(done -> result.get()).whenComplete((value, failure) ->
         {
             future.settle(value, Causes.unwrap(failure));
-            callbacks.add(future);
-            callbacks.wake();
+            context.callbacks.add(future);
+            context.callbacks.wake();
         });
         return future;
     }
@@ -158,6 +164,7 @@ public final class FutureClient implements Agent, AutoCloseable
     @Override
     public void onStart()
     {
+        context.onPolling();
         client = clients.get();
         commands.sendOver(client);
         queries.sendOver(client);
@@ -166,6 +173,7 @@ public final class FutureClient implements Agent, AutoCloseable
     @Override
     public int doWork()
     {
+        client.core().pause(commands.isBackedUp(), queries.isBackedUp());
         // Requests are offered before the poll, which transmits them.
         final int sent = commands.send(client.obstacle()) + queries.send(client.queryObstacle()) + children.work();
         client.onCommandsWaiting(!commands.isResting());
@@ -180,7 +188,7 @@ public final class FutureClient implements Agent, AutoCloseable
         return workCount;
     }
 
-    /** Whether a request is unsent or in flight. Only the polling thread may call this and the next four methods. */
+    /** Whether a request is unsent or in flight. Only the polling thread may call this and the next six methods. */
     boolean hasRequests()
     {
         return !(commands.isResting() && queries.isResting() && adminCalls.isResting());
@@ -195,6 +203,18 @@ public final class FutureClient implements Agent, AutoCloseable
     boolean isStarted()
     {
         return client != null;
+    }
+
+    /** The size of the connection's request buffer in bytes, which has grown to hold the largest burst. */
+    int bufferLength()
+    {
+        return client == null ? 0 : client.core().bufferLength();
+    }
+
+    /** Frees the request buffer, if it is empty. */
+    void trim()
+    {
+        client.core().trim();
     }
 
     /** Gives up the connection, which the caller must close. {@link #onStart} opens another one. */

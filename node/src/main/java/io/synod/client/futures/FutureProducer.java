@@ -131,8 +131,9 @@ public final class FutureProducer implements LogProducer
 
     private Request<Long> atomic(final long firstNumber, final List<byte[]> commands)
     {
-        return (core.hasLongAppends() ? Request.atomic(commands, Integer.MAX_VALUE) : Request.atomic(commands))
-            .numbered(firstNumber);
+        final Request<Long> request =
+            core.hasLongAppends() ? Request.atomic(commands, Integer.MAX_VALUE).uncounted() : Request.atomic(commands);
+        return request.numbered(firstNumber);
     }
 
     private static void checkNumber(final long number)

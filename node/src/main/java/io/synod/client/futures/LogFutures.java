@@ -21,7 +21,7 @@ public final class LogFutures implements AutoCloseable
     private final Supplier<RemoteClient> clients;
     private final Function<FutureClient, Polled> polling;
     private final Runnable refuseIfClosed;
-    private final Callbacks callbacks;
+    private final ClientContext context;
     private volatile FutureClient current;
 
     /**
@@ -36,25 +36,27 @@ public final class LogFutures implements AutoCloseable
         final Supplier<IdleStrategy> idleStrategies,
         final Runnable refuseIfClosed)
     {
-        this(clients, refuseIfClosed, new CallbackThreads(), new DedicatedThread(idleStrategies)::start);
+        this(clients, refuseIfClosed, new ClientContext(new CallbackThreads()),
+            new DedicatedThread(idleStrategies)::start);
     }
 
     /** Starts no thread: all work runs on an event loop, which stays open when this is closed. */
     public LogFutures(final Supplier<RemoteClient> clients, final LoopPolling loop, final Runnable refuseIfClosed)
     {
-        this(clients, refuseIfClosed, loop, client -> loop.start(client, client::isResting, client::onError));
+        this(clients, refuseIfClosed, new ClientContext(loop),
+            client -> loop.start(client, client::isResting, client::onError));
     }
 
-    private LogFutures(
+    LogFutures(
         final Supplier<RemoteClient> clients,
         final Runnable refuseIfClosed,
-        final Callbacks callbacks,
+        final ClientContext context,
         final Function<FutureClient, Polled> polling)
     {
         this.clients = clients;
         this.polling = polling;
         this.refuseIfClosed = refuseIfClosed;
-        this.callbacks = callbacks;
+        this.context = context;
     }
 
     /**
@@ -65,7 +67,7 @@ public final class LogFutures implements AutoCloseable
      */
     public LogFutures newChild(final Supplier<RemoteClient> childClients, final long lingerNs)
     {
-        return new LogFutures(childClients, refuseIfClosed, callbacks,
+        return new LogFutures(childClients, refuseIfClosed, context,
             child -> client().children.add(child, lingerNs));
     }
 
@@ -81,7 +83,7 @@ public final class LogFutures implements AutoCloseable
         refuseIfClosed.run();
         if (current == null || current.hasEnded())
         {
-            current = new FutureClient(clients, polling, callbacks);
+            current = new FutureClient(clients, polling, context);
         }
         return current;
     }
@@ -107,7 +109,7 @@ public final class LogFutures implements AutoCloseable
     /** Whether the caller is a callback of one of the futures, and so must not wait for callbacks. */
     public boolean isInCallback()
     {
-        return callbacks.isInside();
+        return context.callbacks.isInside();
     }
 
     /**
@@ -123,6 +125,6 @@ public final class LogFutures implements AutoCloseable
     /** Waits for running callbacks, for a few seconds at most. Callbacks must not call this. */
     public void awaitCallbacks()
     {
-        callbacks.awaitAll(CALLBACKS_TIMEOUT_NS);
+        context.callbacks.awaitAll(CALLBACKS_TIMEOUT_NS);
     }
 }

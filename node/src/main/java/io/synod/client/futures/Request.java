@@ -22,10 +22,13 @@ import io.synod.protocol.CommandList;
  */
 public final class Request<T>
 {
+    /** The {@link #countedLength} of a request that has its outcome, or whose caller limits its memory. */
+    static final int UNCOUNTED = -1;
+
     /** The number of a command that has no producer. */
     private static final long NO_NUMBER = 0;
-    /** An atomic append of more bytes is rejected before it is copied, because no configuration allows it. */
-    private static final long MAX_LENGTH = 1 << 28;
+    /** Longer requests are not copied, because they are rejected under any configuration. */
+    private static final long MAX_LENGTH = RemoteClient.MAX_BYTES;
 
     /** A {@link CommandList} if {@link #count} is above 1, and otherwise the command or query. */
     DirectBuffer bytes;
@@ -36,6 +39,7 @@ public final class Request<T>
     Consistency consistency;
     /** Not null if the request is too long for any cluster. It then has no bytes, and is never queued. */
     private TooLongException tooLong;
+    private boolean isCounted = true;
     /** Set when the request is queued. */
     AppendFuture<T> future;
     final Outcome<T> outcome;
@@ -45,11 +49,12 @@ public final class Request<T>
         this.outcome = outcome;
     }
 
-    /** The command is not copied, so it must not be changed before the future is done. */
+    /** Copies a command. */
     public static <T> Request<T> command(final byte[] command, final Outcome<T> outcome)
     {
+        Objects.requireNonNull(command, "command must not be null");
         final Request<T> request = new Request<>(outcome);
-        request.bytes = new UnsafeBuffer(Objects.requireNonNull(command, "command must not be null"));
+        request.bytes = new UnsafeBuffer(command.length > MAX_LENGTH ? command : command.clone());
         return request;
     }
 
@@ -62,7 +67,7 @@ public final class Request<T>
             return tooLong(outcome, "a query of " + query.length + " bytes is longer than " +
                 ReplicatedStateMachine.Query.MAX_LENGTH + ": shorten it, or submit it as a command");
         }
-        final Request<T> request = command(query.clone(), outcome);
+        final Request<T> request = command(query, outcome);
         request.consistency = consistency;
         return request;
     }
@@ -118,6 +123,18 @@ public final class Request<T>
     {
         number = firstNumber;
         return this;
+    }
+
+    Request<T> uncounted()
+    {
+        isCounted = false;
+        return this;
+    }
+
+    /** The bytes that count toward the limit of the queue, or {@link #UNCOUNTED}. */
+    int countedLength()
+    {
+        return isCounted ? bytes.capacity() : UNCOUNTED;
     }
 
     /** Returns the request id, or a code of {@link io.synod.Appender}. */

@@ -8,7 +8,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
@@ -29,43 +28,26 @@ import io.synod.client.aeron.RemoteClient;
 import io.synod.client.aeron.WaitCause;
 import io.synod.failure.Reason;
 import io.synod.protocol.CommandList;
+import io.synod.support.QueueMemory;
 
 /**
  * Passes requests from any thread to the polling thread, and keeps them until their futures complete. A client has one
- * queue for commands, and one for queries. At most {@link #MAX_WAITING} requests may wait for their outcome or their
- * callbacks; beyond that, the caller blocks.
+ * queue for commands, and one for queries. Beyond its {@link QueueCapacity}, the caller blocks.
  */
 public final class RequestQueue implements AckHandler, AnswerHandler
 {
-    private static final int MAX_WAITING = 1 << 12;
     private static final int MAX_TRIES = 500;
     private static final long BETWEEN_TRIES_NS = 10_000_000L;
 
-    private static final class Permits extends Semaphore
-    {
-        private static final long serialVersionUID = 1;
-
-        private Permits()
-        {
-            super(MAX_WAITING);
-        }
-
-        /** Takes a permit without waiting, even if none is left. */
-        private void overdraw()
-        {
-            reducePermits(1);
-        }
-    }
-
+    private final ClientContext context;
     private final Callbacks callbacks;
     private final Supplier<WaitCause> waitCause;
     private final Runnable wakePoller;
     private final Queue<Request<?>> added = new ConcurrentLinkedQueue<>();
-    private final Permits permits = new Permits();
+    private final QueueCapacity capacity;
     /** The fault that closed this queue; null if there was none. */
     private volatile Throwable fault;
     private volatile boolean isClosed;
-    private volatile Thread poller;
 
     // Used only by the polling thread.
 
@@ -76,11 +58,13 @@ public final class RequestQueue implements AckHandler, AnswerHandler
     private Request<?> next;
 
     /** {@code waitCause} explains timeouts, and {@code wakePoller} wakes the thread that sends the requests. */
-    RequestQueue(final Callbacks callbacks, final Supplier<WaitCause> waitCause, final Runnable wakePoller)
+    RequestQueue(final ClientContext context, final Supplier<WaitCause> waitCause, final Runnable wakePoller)
     {
         this.wakePoller = wakePoller;
         this.waitCause = waitCause;
-        this.callbacks = callbacks;
+        this.context = context;
+        callbacks = context.callbacks;
+        capacity = new QueueCapacity(context);
     }
 
     // Called by any thread.
@@ -98,13 +82,9 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         {
             return request.rejection();
         }
-        // Allocated first, so that an OutOfMemoryError cannot lose a permit.
-        request.future = new AppendFuture<>(permits, waitCause);
-        if (!permits.tryAcquire())
-        {
-            // Only a caller that has to block can be interrupted.
-            awaitPermit();
-        }
+        // Allocated first, so that an OutOfMemoryError cannot lose capacity.
+        request.future = new AppendFuture<>(capacity, waitCause);
+        capacity.acquire(request.countedLength());
         return enqueue(request);
     }
 
@@ -115,10 +95,14 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         {
             return request.rejection();
         }
-        request.future = new AppendFuture<>(permits, waitCause);
-        return permits.tryAcquire() ? enqueue(request) : CompletableFuture.failedFuture(new BackPressureException(
-            "nothing was sent: " + MAX_WAITING +
-            " requests are waiting for their outcome or their callbacks. Try again when some have completed"));
+        request.future = new AppendFuture<>(capacity, waitCause);
+        if (capacity.tryAcquire(request.countedLength()))
+        {
+            return enqueue(request);
+        }
+        return CompletableFuture.failedFuture(new BackPressureException("nothing was sent: " +
+            QueueCapacity.MAX_WAITING + " requests are waiting for their outcome or their callbacks, or the waiting " +
+            "requests fill their part of " + QueueMemory.PROPERTY + ". Try again when some have completed"));
     }
 
     private <T> CompletableFuture<T> enqueue(final Request<T> request)
@@ -130,23 +114,6 @@ public final class RequestQueue implements AckHandler, AnswerHandler
             failAdded(notSent());
         }
         return request.future;
-    }
-
-    private boolean isPolling()
-    {
-        return Thread.currentThread() == poller;
-    }
-
-    private void awaitPermit() throws InterruptedException
-    {
-        if (!callbacks.isInside() && !isPolling())
-        {
-            permits.acquire();
-            return;
-        }
-        callbacks.freeCapacity(() -> isClosed || permits.availablePermits() > 0);
-        // Neither a callback nor the polling thread may block for a permit, because only they release permits.
-        permits.overdraw();
     }
 
     /**
@@ -161,6 +128,7 @@ public final class RequestQueue implements AckHandler, AnswerHandler
             fault = reason;
         }
         isClosed = true;
+        capacity.close();
         failAdded(notSent());
     }
 
@@ -242,10 +210,12 @@ public final class RequestQueue implements AckHandler, AnswerHandler
     /** Passes the answer or failure to the request, and queues its callbacks once it is settled. */
     private <T> void onAnswer(final Request<T> request, final byte[] answer, final RuntimeException reason)
     {
+        final int answerLength = answer == null ? 0 : answer.length;
+        release(request);
         final CompletionStage<T> rest = request.onAnswer(answer, reason);
         if (rest == null)
         {
-            callbacks.add(request.future);
+            queueCallbacks(request, answerLength);
             return;
         }
         rest.whenComplete((value, failure) ->
@@ -253,12 +223,41 @@ public final class RequestQueue implements AckHandler, AnswerHandler
             // Wrap a failure in the way that CompletableFuture wraps the failure of an upstream stage.
             request.future.settle(value, failure == null || failure instanceof CompletionException ?
                 failure : new CompletionException(failure));
-            callbacks.add(request.future);
-            if (!isPolling())
+            queueCallbacks(request, answerLength);
+            if (!context.isPolling())
             {
                 callbacks.wake();
             }
         });
+    }
+
+    private void onAck(final Request<?> request, final long sequence)
+    {
+        release(request);
+        request.onAck(sequence);
+        queueCallbacks(request, 0);
+    }
+
+    /** May be called again for the same request, after an {@link OutOfMemoryError}. */
+    private void release(final Request<?> request)
+    {
+        final int length = request.countedLength();
+        request.uncounted();
+        capacity.onOutcome(length);
+    }
+
+    /** An answer counts only from now on. While its continuation waits for a later request, it must not pause that. */
+    private void queueCallbacks(final Request<?> request, final int answerLength)
+    {
+        request.future.answerLength = answerLength;
+        capacity.onSettled(answerLength);
+        callbacks.add(request.future);
+    }
+
+    /** See {@link QueueCapacity#isBackedUp}. */
+    boolean isBackedUp()
+    {
+        return capacity.isBackedUp();
     }
 
     private boolean tryWake()
@@ -279,7 +278,6 @@ public final class RequestQueue implements AckHandler, AnswerHandler
     void sendOver(final RemoteClient newClient)
     {
         client = newClient;
-        poller = Thread.currentThread();
     }
 
     /**
@@ -332,8 +330,7 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         }
         if (requestId == ProducerCore.DUPLICATE)
         {
-            next.onAck(client.core().producer().sequenceOf(next.number));
-            callbacks.add(next.future);
+            onAck(next, client.core().producer().sequenceOf(next.number));
             hasSettled = true;
             return true;
         }
@@ -399,6 +396,7 @@ public final class RequestQueue implements AckHandler, AnswerHandler
     void end()
     {
         isClosed = true;
+        capacity.close();
         tryWake();
         for (int i = 0; i < MAX_TRIES && !tryFailAll(); i++)
         {
@@ -435,8 +433,7 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         final Request<?> request = sent.get(requestId);
         if (request != null && !request.outcome.isAnswer())
         {
-            request.onAck(sequence);
-            callbacks.add(request.future);
+            onAck(request, sequence);
             onSettled(requestId);
         }
     }

@@ -4,7 +4,7 @@
  * one connection.
  *
  * <pre>
- *   LogFutures ---&gt; FutureClient ---&gt; RequestQueue ---&gt; Request, AppendFuture
+ *   LogFutures ---&gt; FutureClient ---&gt; RequestQueue ---&gt; Request, AppendFuture, QueueCapacity
  *                         +--&gt; AdminQueue
  *                         +--&gt; Polled, Callbacks: DedicatedThread and CallbackThreads, or LoopPolling for both
  * </pre>

@@ -18,7 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 final class AppendFutureTest
 {
     private final Semaphore room = new Semaphore(0);
-    private final AppendFuture<Long> future = new AppendFuture<>(room, () -> WaitCause.NONE);
+    private final AppendFuture<Long> future = new AppendFuture<>(length -> room.release(), () -> WaitCause.NONE);
     private final CompletableFuture<Long> callback = future.thenApply(sequence -> sequence + 1);
 
     @Test

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
@@ -22,11 +21,9 @@ final class CallbackThreadsTest
 {
     private static final int COUNT = 10_000;
 
-    private final Semaphore room = new Semaphore(0);
-
-    private AppendFuture<Long> settled(final long sequence)
+    private static AppendFuture<Long> settled(final long sequence)
     {
-        final AppendFuture<Long> future = new AppendFuture<>(room, () -> WaitCause.NONE);
+        final AppendFuture<Long> future = new AppendFuture<>(AppendFuture.Owner.NONE, () -> WaitCause.NONE);
         future.settle(sequence, null);
         return future;
     }

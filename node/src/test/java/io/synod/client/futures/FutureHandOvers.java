@@ -4,7 +4,6 @@ package io.synod.client.futures;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -93,7 +92,7 @@ final class FutureHandOvers
 
     private static RequestQueue queue(final Callbacks callbacks)
     {
-        return new RequestQueue(callbacks, () -> WaitCause.CONNECTING, () -> {});
+        return new RequestQueue(new ClientContext(callbacks), () -> WaitCause.CONNECTING, () -> {});
     }
 
     private static CompletableFuture<Long> append(final RequestQueue queue)
@@ -142,7 +141,7 @@ final class FutureHandOvers
         private final Throwable fault = new IllegalStateException("the node has stopped");
         private final ChildClients children = new ChildClients(() -> {});
         private final FutureClient child =
-            new FutureClient(() -> null, client -> children.add(client, 0), new CountedCallbacks());
+            new FutureClient(() -> null, client -> children.add(client, 0), new ClientContext(new CountedCallbacks()));
         private CompletableFuture<Long> future;
 
         @Actor
@@ -228,7 +227,8 @@ final class FutureHandOvers
     @State
     public static class ResultAgainstCancel
     {
-        private final AppendFuture<Integer> future = new AppendFuture<>(new Semaphore(0), () -> WaitCause.CONNECTING);
+        private final AppendFuture<Integer> future =
+            new AppendFuture<>(AppendFuture.Owner.NONE, () -> WaitCause.CONNECTING);
         private final CompletableFuture<Integer> callback = future.exceptionally(failure -> -1);
 
         @Actor

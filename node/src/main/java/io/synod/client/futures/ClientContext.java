@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.client.futures;
+
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** What the queues of a client and of its children share: their threads and their memory. Thread-safe. */
+final class ClientContext
+{
+    final Callbacks callbacks;
+    final QueueCapacity.Budgets budgets;
+    private final AtomicInteger waitingCallbacks = new AtomicInteger();
+    private volatile Thread poller;
+
+    ClientContext(final Callbacks callbacks)
+    {
+        this(callbacks, QueueCapacity.Budgets.ofProcess());
+    }
+
+    ClientContext(final Callbacks callbacks, final QueueCapacity.Budgets budgets)
+    {
+        this.callbacks = callbacks;
+        this.budgets = budgets;
+    }
+
+    /** Called by the polling thread before it polls for the first time. */
+    void onPolling()
+    {
+        poller = Thread.currentThread();
+    }
+
+    boolean isPolling()
+    {
+        return Thread.currentThread() == poller;
+    }
+
+    /** Called with 1 before any thread waits for a request to be sent or answered, and with -1 afterwards. */
+    void onWaiting(final int change)
+    {
+        if (CallbackThreads.isCurrent())
+        {
+            waitingCallbacks.addAndGet(change);
+        }
+    }
+
+    /** Whether a callback waits for a request. Requests must then not wait for callbacks. */
+    boolean isCallbackWaiting()
+    {
+        return waitingCallbacks.get() > 0;
+    }
+}
