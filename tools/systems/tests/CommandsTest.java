@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.AfterEach;
@@ -33,7 +32,6 @@ class CommandsTest
 {
     private static final Path LAUNCHER = Path.of("synod", OS.WINDOWS.isCurrentOs() ? "synod.cmd" : "synod");
     private static final int LINES = 1000;
-    private static final int MAX_BURSTS = 10;
 
     @TempDir
     Path directory;
@@ -67,16 +65,20 @@ class CommandsTest
         final List<String> first = segments(leader);
 
         kill(nodes[leader]);
-        final int filled = appendUntilDeleted(first.get(0), (leader + 1) % 3, (leader + 2) % 3);
+        append(("x".repeat(10_000) + "\n").repeat(LINES));
+        for (final int other : new int[]{(leader + 1) % 3, (leader + 2) % 3})
+        {
+            Await.until("the log is truncated", () -> !segments(other).contains(first.get(0)));
+        }
         nodes[leader] = node(leader, small);
         append("gr\u00fc\u00df dich\r\n");
         final String last = run(0, "", "tail", "--members", members, "--json",
-            "--from", Integer.toString(filled + 2), "--timeout", "60s");
+            "--from", Integer.toString(LINES + 2), "--timeout", "60s");
 
         assertTrue(last.contains("\"gr\u00fc\u00df dich\""), last);
         Await.until("the old leader has a peer's snapshot and the rest of the log",
             () -> report(leader).counter("snapshotSequence") > 1 &&
-                report(leader).counter("decidedSequence") > filled + 1);
+                report(leader).counter("decidedSequence") > LINES + 1);
         assertTrue(run(0, "", "status", "--members", members, "--timeout", "60s").contains("follower"));
         Stream.of(nodes).forEach(JavaProcess::stop);
         for (int id = 0; id < nodes.length; id++)
@@ -163,22 +165,6 @@ class CommandsTest
     private void append(final String lines) throws Exception
     {
         run(0, lines, "append", "--members", members, "--timeout", "60s");
-    }
-
-    /**
-     * Returns the number of lines that it took. One burst may end while the first snapshot is being written, and only
-     * further appends cause the two later snapshots that truncation needs.
-     */
-    private int appendUntilDeleted(final String segment, final int... ids) throws Exception
-    {
-        int bursts = 0;
-        while (IntStream.of(ids).anyMatch(id -> segments(id).contains(segment)))
-        {
-            assertTrue(bursts < MAX_BURSTS, "the log is not truncated");
-            append(("x".repeat(10_000) + "\n").repeat(LINES));
-            bursts++;
-        }
-        return bursts * LINES;
     }
 
     private String run(final int exitCode, final String input, final String... arguments) throws Exception

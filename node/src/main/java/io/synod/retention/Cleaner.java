@@ -6,7 +6,7 @@ import io.synod.replica.Replica;
 
 /**
  * Enforces the retention limits in a log that grows too slowly to trigger regular snapshots and truncation. It deletes
- * expired commands, files beyond the size cap, and files that new options have made unnecessary.
+ * expired commands, files beyond the size cap, and files that the minimum size or new options do not need.
  * <p>
  * Expired commands are first hidden from readers. Their file is closed if it is still being appended to, and is deleted
  * once all its commands have expired. Between these steps, the replica may sleep for {@link #restNs}.
@@ -25,9 +25,10 @@ final class Cleaner extends RetentionPart
     private final Truncation truncation;
     private final TruncationSnapshot snapshots;
     private final Expiry expiry;
+    private final SizeReview size;
     private long ageNs = RetentionConfig.ALL;
 
-    /** The slot up to which changed retention options still have to be applied, or {@link Slot#NONE}. */
+    /** The slot up to which the retention options still have to be applied, or {@link Slot#NONE}. */
     private long reviewSlot = Slot.NONE;
 
     /** The slot that a snapshot must cover before the next deletion. */
@@ -50,6 +51,13 @@ final class Cleaner extends RetentionPart
         this.truncation = truncation;
         this.snapshots = snapshots;
         expiry = truncation.expiry;
+        size = new SizeReview(parts, truncation, snapshots);
+    }
+
+    /** Also applies the minimum size from now on, without waiting for appends. */
+    void watchSize()
+    {
+        size.enable();
     }
 
     /**
@@ -85,7 +93,7 @@ final class Cleaner extends RetentionPart
     private boolean isActive()
     {
         final boolean hasReason = isExpiring() || truncation.isCapped() || reviewSlot != Slot.NONE || isErasing;
-        return (hasReason || isDeleting()) && !(machine != null && machine.isUnsupported());
+        return (hasReason || isDeleting() || size.isActive()) && !(machine != null && machine.isUnsupported());
     }
 
     private boolean isExpiring()
@@ -131,6 +139,10 @@ final class Cleaner extends RetentionPart
 
     private long findWanted()
     {
+        if (size.isDue(nowNs))
+        {
+            reviewSlot = replica.decidedThrough();
+        }
         final long oversized = truncation.isOverCap() ? replica.decidedThrough() : reviewSlot;
         if (oversized != Slot.NONE && truncation.isPossible(oversized))
         {
@@ -253,8 +265,9 @@ final class Cleaner extends RetentionPart
         {
             return CHECK_INTERVAL_NS;
         }
-        return Math.max(
-            CHECK_INTERVAL_NS, Math.min(untilErasureNs(), isExpiring() ? restUntilExpiryNs() : Replica.UNTIL_WOKEN));
+        final long untilDeletionNs =
+            Math.min(size.restNs(nowNs), isExpiring() ? restUntilExpiryNs() : Replica.UNTIL_WOKEN);
+        return Math.max(CHECK_INTERVAL_NS, Math.min(untilErasureNs(), untilDeletionNs));
     }
 
     /**

@@ -100,16 +100,20 @@ public final class RetentionManager extends RetentionPart
         cleaner.deleteThrough(sequence);
     }
 
-    /** Applies a new retention, and caps the log at {@code maxBytes}: see {@link SizeCap}. */
+    /**
+     * Applies a new retention, and caps the log at {@code maxBytes}: see {@link SizeCap}. A member also calls this at
+     * startup. Until then, size limits act only as the log grows.
+     */
     public void retain(final RetentionConfig newConfig, final long maxBytes)
     {
-        // Changed limits make the cleaner truncate at once. Otherwise a log with a state machine is truncated only when
-        // it has two snapshots.
+        // Changed limits make the cleaner truncate at once. Otherwise a busy log with a state machine is truncated only
+        // when it has two snapshots.
         final boolean isChanged = newConfig.bytes() != config.bytes() || newConfig.ageNs() != config.ageNs();
         config = SizeCap.fit(newConfig, maxBytes, log.segmentLength());
         truncation.retain(config, maxBytes);
         taker.interval(config.snapshotInterval());
         cleaner.retain(config.ageNs(), config.isLimited() && (isChanged || machine == null));
+        cleaner.watchSize();
         checkedSnapshots = List.of();
         blockerCheckedNs -= BLOCKER_INTERVAL_NS;
     }

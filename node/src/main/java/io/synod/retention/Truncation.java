@@ -49,6 +49,19 @@ final class Truncation extends RetentionPart
         return isCapped() && log.firstPosition() < log.tailPosition() - maxBytes;
     }
 
+    /** Whether a minimum size, or the applications' releases, decide how much is kept. */
+    boolean isBySizeOrRelease()
+    {
+        return config.isLimited() ?
+            config.bytes() != RetentionConfig.ALL : machine == null && released.throughSequence() > 0;
+    }
+
+    /** Whether the log is longer than the regular snapshots let it grow. */
+    boolean isAboveUsualSize()
+    {
+        return log.firstPosition() + log.segmentLength() < log.positionKeeping(config.greatestLength(0));
+    }
+
     /**
      * The last slot, at most the given one, that is not needed by {@code retention.bytes}, a subscription, a backup or
      * the state machine.

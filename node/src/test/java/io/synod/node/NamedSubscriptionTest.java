@@ -269,10 +269,7 @@ final class NamedSubscriptionTest
         {
             append(cluster.node(0), 20, 1000);
             assertEquals(range(1, 10), readThrough(cluster.node(0), 10));
-            for (int count = 0; count < 100_000 && !isTruncated(cluster.node(2), 11); count += 5000)
-            {
-                append(cluster.node(0), 5000, 1000);
-            }
+            append(cluster.node(0), 40_000, 1000);
             TestCluster.await("a shorter log", () -> isTruncated(cluster.node(2), 11));
 
             assertEquals(range(11, 30), readThrough(cluster.node(2), 30));

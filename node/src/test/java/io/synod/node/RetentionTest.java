@@ -74,11 +74,8 @@ final class RetentionTest
             append(node, 150_000);
             for (int i = 0; i < 3; i++)
             {
-                // Snapshots may be behind such a load, and are taken only when the log grows.
-                while (journalLength(i) >= 19L * SEGMENT_LENGTH)
-                {
-                    append(node, 1000);
-                }
+                final int memberId = i;
+                TestCluster.await("a short journal", () -> journalLength(memberId) < 19L * SEGMENT_LENGTH);
                 assertNull(cluster.node(i).fault());
             }
             final CommandHandler nobody = (sequence, timeNs, session, buffer, offset, length) -> {};

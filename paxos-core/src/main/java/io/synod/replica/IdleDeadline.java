@@ -36,9 +36,15 @@ final class IdleDeadline extends ReplicaPart
         {
             return 0;
         }
-        final boolean isUnmarked = log.marks.markedThrough() < log.decidedThrough();
+        final boolean isUnmarked = log.marks.markedThrough() < log.decidedThrough() || isCheckpointDue();
         final long logNs = isUnmarked || space.isFull() ? config.timing().leaderTimeoutNs() : Replica.UNTIL_WOKEN;
         return Math.min(Math.min(roleNs, logNs), heartbeats.restNs());
+    }
+
+    /** A file that is to be closed early, so that it can be deleted, stays open until a checkpoint is written. */
+    private boolean isCheckpointDue()
+    {
+        return journal.isStateDue() && !journal.isNearlyFull() && log.acceptor.stagedBallot() == Ballot.NONE;
     }
 
     private boolean isLogBusy()

@@ -52,6 +52,7 @@ final class RetentionSteps
             case 0 -> new Limits(ALL, DAY_NS, ALL);
             case 1 -> new Limits(1L << 40, DAY_NS, segmentLength * random.between(2, 4));
             case 2 -> new Limits(segmentLength / 2, SECOND_NS / 10, ALL);
+            case 3 -> new Limits(segmentLength * random.between(0, 2), ALL, ALL);
             default -> new Limits(ALL, random.between(0L, SECOND_NS), ALL);
         };
         propagateLimits();
@@ -104,8 +105,9 @@ final class RetentionSteps
         final boolean isOverCap = size > limits.maxBytes() && journal.isTruncatable(replica.decidedThrough(),
             size / 2 > limits.maxBytes() ? Long.MAX_VALUE : journal.tailPosition() - limits.maxBytes() + segmentLength);
         Violation.check(!isOverCap, "E2", "an idle log exceeds its maximum size on member {}", member.memberId);
-        Violation.check(limits.bytes() != 0 || !journal.isTruncatable(unneeded, Long.MAX_VALUE), "E2",
-            "an idle log keeps files on member {} that its new retention does not need", member.memberId);
+        final boolean isKeptBySize = limits.bytes() != ALL && (limits.ageNs() == ALL || limits.ageNs() <= SECOND_NS);
+        Violation.check(!isKeptBySize || !journal.isTruncatable(unneeded, journal.positionKeeping(limits.bytes())),
+            "E2", "an idle log keeps files on member {} that its minimum size does not need", member.memberId);
         if (limits.bytes() == ALL && limits.ageNs() <= SECOND_NS)
         {
             final Entry entry = new Entry();

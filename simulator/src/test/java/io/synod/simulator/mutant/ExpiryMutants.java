@@ -43,7 +43,15 @@ final class ExpiryMutants
             "Long.MAX_VALUE);"),
         Mutant.of("A lower minimum size waits until the log grows", "E2", "retention/Cleaner.java",
             "reviewSlot = isReviewDue ? replica.decidedThrough() : reviewSlot;",
-            ""));
+            "")
+            .and("size.enable();", ""),
+        Mutant.of("An idle log keeps what a burst has left", "E2", "retention/SizeReview.java",
+            "return isStalled && isWaiting;",
+            "return false;")
+            .and("return isWaiting ? sinceNs + QUIET_NS - nowNs : Replica.UNTIL_WOKEN;", "return Replica.UNTIL_WOKEN;"),
+        Mutant.of("A replica sleeps before it has shed what a burst has left", "E2", "retention/SizeReview.java",
+            "return isWaiting ? sinceNs + QUIET_NS - nowNs : Replica.UNTIL_WOKEN;",
+            "return Replica.UNTIL_WOKEN;"));
 
     private ExpiryMutants()
     {
