@@ -2,6 +2,7 @@
 package io.synod.applier;
 
 import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 
 import org.agrona.DirectBuffer;
@@ -55,8 +56,10 @@ public final class MachineBridge
     private long tickedSlot;
 
     /**
-     * @param versions returns the schema version of a peer, or a negative number if that is not known.
-     * @param hasLease reads the clocks again, and returns whether the replica's read lease is valid.
+     * @param versions     returns the schema version of a peer, or a negative number if that is not known.
+     * @param requireLevel returns whether all members of the cluster have reached a schema version, and if so, keeps
+     *                     older ones out.
+     * @param hasLease     reads the clocks again, and returns whether the replica's read lease is valid.
      */
     public MachineBridge(
         final ApplierMailbox mailbox,
@@ -65,6 +68,7 @@ public final class MachineBridge
         final PeerIdentity identity,
         final FrameSink sink,
         final IntUnaryOperator versions,
+        final IntPredicate requireLevel,
         final BooleanSupplier hasLease)
     {
         this.mailbox = mailbox;
@@ -81,7 +85,7 @@ public final class MachineBridge
         watch = new MachineWatch(
             mailbox, replica, (connectionId, nonce) -> service.machineAnswers().onQueryRunning(connectionId, nonce));
         skips = new SkipExchange(mailbox, replica.view(), identity, sink, versions);
-        rollout = new VersionRollout(mailbox, replica, identity, sink, versions);
+        rollout = new VersionRollout(mailbox, replica, identity, sink, versions, requireLevel);
     }
 
     /** Whether frames with this template id are for {@link #onFrame}. */

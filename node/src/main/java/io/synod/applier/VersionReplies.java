@@ -49,10 +49,10 @@ public class VersionReplies implements VersionInbox
             .map(part -> reportOf(part, from)).orElse(UNVERSIONED));
     }
 
-    /** Whether a member is known to run a release that has only the base schemas of services. */
-    boolean needsBaseSchema(final int member)
+    /** The peer schema of a member that has sent a poll or an answer. */
+    int levelOf(final int member)
     {
-        return false;
+        return VersionedPart.NEWEST_LEVEL;
     }
 
     final Report reportOf(final VersionedPart part, final int leader)
@@ -63,7 +63,7 @@ public class VersionReplies implements VersionInbox
     /** The hash by which this member and another compare their code. */
     final long hashFor(final VersionedPart part, final int member)
     {
-        return needsBaseSchema(member) ? part.baseSchemaHash() : part.schemaHash();
+        return part.schemaHash(levelOf(member));
     }
 
     @Override

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.applier;
 
+import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 
+import io.synod.machine.VersionedPart;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Proposal;
@@ -20,8 +22,6 @@ import io.synod.transport.PeerIdentity;
  */
 public final class VersionRollout extends VersionReplies
 {
-    /** The peer schema of release 1.0.0. */
-    private static final int FULL_SCHEMAS_SINCE = 6;
     private static final long ROUND_NS = 1_000_000_000L;
 
     /** While a new log's first command may be waiting, silent members are asked again at this interval. */
@@ -40,6 +40,7 @@ public final class VersionRollout extends VersionReplies
     private final Replica replica;
     private final ReplicaView view;
     private final IntUnaryOperator schemaVersions;
+    private final IntPredicate requireLevel;
     private final VersionTally[] tallies;
 
     private long ballot = Ballot.NONE;
@@ -59,18 +60,20 @@ public final class VersionRollout extends VersionReplies
     /** Whether an activation waits for space in the window, which a steady load of commands would never leave. */
     private boolean isWindowFull;
 
-    /** {@code schemaVersions} returns a peer's schema version, or a negative number if that is not known. */
+    /** See {@link MachineBridge} for the functions. */
     VersionRollout(
         final ApplierMailbox mailbox,
         final Replica replica,
         final PeerIdentity identity,
         final FrameSink sink,
-        final IntUnaryOperator schemaVersions)
+        final IntUnaryOperator schemaVersions,
+        final IntPredicate requireLevel)
     {
         super(identity, sink, mailbox.versions(), mailbox.isActivationAutomatic());
         this.mailbox = mailbox;
         this.replica = replica;
         this.schemaVersions = schemaVersions;
+        this.requireLevel = requireLevel;
         view = replica.view();
         tallies = mailbox.versions().stream().map(VersionTally::new).toArray(VersionTally[]::new);
     }
@@ -257,21 +260,35 @@ public final class VersionRollout extends VersionReplies
     }
 
     @Override
-    boolean needsBaseSchema(final int member)
+    int levelOf(final int member)
     {
-        final int schemaVersion = schemaVersions.applyAsInt(member);
-        return member != replica.memberId() && schemaVersion >= 0 && schemaVersion < FULL_SCHEMAS_SINCE;
+        return member == replica.memberId() ? VersionedPart.NEWEST_LEVEL : schemaVersions.applyAsInt(member);
+    }
+
+    /** Whether all replicas can run an activation for a level. Only the feature level speaks for a silent one. */
+    private boolean isReached(final int level)
+    {
+        final long members = view.membership().members();
+        boolean isAnySilent = false;
+        for (int id = MemberSet.first(members); id != MemberSet.NOBODY; id = MemberSet.next(members, id))
+        {
+            if (levelOf(id) >= 0 && levelOf(id) < level)
+            {
+                return false;
+            }
+            isAnySilent |= levelOf(id) < 0;
+        }
+        return requireLevel.test(level) || !isAnySilent;
     }
 
     private int propose(final VersionTally tally)
     {
-        final long members = view.membership().members();
-        boolean isBase = false;
-        for (int id = MemberSet.first(members); id != MemberSet.NOBODY; id = MemberSet.next(members, id))
+        int level = VersionedPart.NEWEST_LEVEL;
+        while (level > VersionedPart.BASE_LEVEL && !(tally.part.isNewIn(level) && isReached(level)))
         {
-            isBase |= needsBaseSchema(id);
+            level--;
         }
-        final long result = replica.activateVersion(isBase ? tally.part.baseActivation() : tally.activation);
+        final long result = replica.activateVersion(tally.part.activation(level));
         isWindowFull |= result == Proposal.WINDOW_FULL;
         tally.isProposed = result > 0;
         return tally.isProposed ? 1 : 0;

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.applier;
 
-import org.agrona.DirectBuffer;
-
 import io.synod.machine.VersionedPart;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.VersionInbox.Report;
@@ -11,9 +9,6 @@ import io.synod.transport.VersionInbox.Report;
 final class VersionTally
 {
     final VersionedPart part;
-
-    /** The body of the entry that activates the leader's version. */
-    final DirectBuffer activation;
 
     /** Whether this leader has proposed the activation at its current ballot. */
     boolean isProposed;
@@ -31,7 +26,6 @@ final class VersionTally
     VersionTally(final VersionedPart part)
     {
         this.part = part;
-        activation = part.activation();
     }
 
     void beginBallot()

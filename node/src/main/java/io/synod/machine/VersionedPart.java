@@ -3,6 +3,7 @@ package io.synod.machine;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 import org.agrona.DirectBuffer;
 
@@ -15,6 +16,11 @@ import io.synod.support.ServiceBuild;
 /** One state machine of a log, with the version that its code supports and the active one. Any thread may read it. */
 public final class VersionedPart
 {
+    /** The peer schemas of the releases 0.3.0, 1.0.0 and 1.1.0. Each derives another schema from a service's code. */
+    public static final int BASE_LEVEL = 5;
+    private static final int FORMAT_2_LEVEL = 6;
+    public static final int NEWEST_LEVEL = 7;
+
     private static final long HASH_BASIS = 0xcbf29ce484222325L;
     private static final long HASH_PRIME = 0x100000001b3L;
 
@@ -23,9 +29,9 @@ public final class VersionedPart
     /** Null if the state machine does not implement {@link Versioned}. */
     private final Versioned code;
     private final int supported;
-    private final byte[] schema;
-    private final long schemaHash;
-    private final long baseSchemaHash;
+    /** For each level, from {@link #BASE_LEVEL} on. */
+    private final List<byte[]> schemas;
+    private final long[] hashes;
 
     /** Null unless the state machine is a service. */
     private final ServiceBuild build;
@@ -42,16 +48,17 @@ public final class VersionedPart
             throw new ConfigException(
                 this + " has version " + supported + ": version() must return 0 to " + Versioned.MAX_VERSION);
         }
-        schema = supported == 0 ? new byte[0] : code.schema().clone();
+        final byte[] schema = supported == 0 ? new byte[0] : code.schema().clone();
         build = supported == 0 ? null : code.serviceBuild();
-        schemaHash = hashOf(schema);
-        baseSchemaHash = hashOf(baseSchema());
+        schemas = build == null ?
+            List.of(schema, schema, schema) : List.of(build.baseSchema(), build.schemaOf100(), schema);
+        hashes = schemas.stream().mapToLong(VersionedPart::hashOf).toArray();
         stored = build == null ? 0 : 1;
     }
 
-    private byte[] baseSchema()
+    private static int indexOf(final int level)
     {
-        return build == null ? schema : build.baseSchema();
+        return Math.max(BASE_LEVEL, Math.min(level, NEWEST_LEVEL)) - BASE_LEVEL;
     }
 
     private static long hashOf(final byte[] schema)
@@ -88,15 +95,28 @@ public final class VersionedPart
         return active;
     }
 
-    public long schemaHash()
+    /** The hash that a member with this peer schema computes for the same code. */
+    public long schemaHash(final int level)
     {
-        return schemaHash;
+        return hashes[indexOf(level)];
     }
 
-    /** The hash that release 0.3.0 computes for the same code. */
+    /** The hash in a member's status, which releases since 1.0.0 can compare. */
+    public long schemaHash()
+    {
+        return schemaHash(FORMAT_2_LEVEL);
+    }
+
+    /** The hash that members of all releases can compare. */
     public long baseSchemaHash()
     {
-        return baseSchemaHash;
+        return schemaHash(BASE_LEVEL);
+    }
+
+    /** Whether a member with an older peer schema could not run the activation for this one. */
+    public boolean isNewIn(final int level)
+    {
+        return schemaHash(level) != schemaHash(level - 1);
     }
 
     /** No snapshot of this member needs an older version than this one; 0 unless the state machine is a service. */
@@ -123,13 +143,13 @@ public final class VersionedPart
     /** Returns the body of the entry that activates the supported version. */
     public DirectBuffer activation()
     {
-        return VersionDescriptor.encode(key, supported, schema);
+        return activation(NEWEST_LEVEL);
     }
 
-    /** As {@link #activation}, in a form that release 0.3.0 can run. */
-    public DirectBuffer baseActivation()
+    /** As {@link #activation()}, in a form that members with this peer schema can run. */
+    public DirectBuffer activation(final int level)
     {
-        return VersionDescriptor.encode(key, supported, baseSchema());
+        return VersionDescriptor.encode(key, supported, schemas.get(indexOf(level)));
     }
 
     /** Throws unless this member's code supports a version. {@code source} names what has that version. */

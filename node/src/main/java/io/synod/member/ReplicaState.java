@@ -153,7 +153,7 @@ final class ReplicaState
         }
         snapshotAdapter = new SnapshotAdapter(identity, retention.inbox());
         bridge = mailbox == null ? null : new MachineBridge(
-            mailbox, replica, service, identity, peers, peerAdapter::versionOf, this::hasLease);
+            mailbox, replica, service, identity, peers, peerAdapter::versionOf, level::require, this::hasLease);
         caughtUp = new CaughtUp(config, bridge, replica, membership, metrics);
     }
 

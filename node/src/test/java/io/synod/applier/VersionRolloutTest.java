@@ -13,6 +13,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.Versioned;
@@ -52,6 +54,7 @@ final class VersionRolloutTest
     private final MachineVersions versions = new MachineVersions(new VersionOne());
     private final Map<Integer, Poll> polls = new TreeMap<>();
     private final int[] schemaVersions = {5, 5, 5};
+    private int featureLevel = 5;
     private int leader;
     private VersionRollout rollout;
 
@@ -72,7 +75,7 @@ final class VersionRolloutTest
         @Override
         public ServiceBuild serviceBuild()
         {
-            return new ServiceBuild(new byte[1], 1, null);
+            return new ServiceBuild(new byte[1], new byte[50], 1, null);
         }
 
         @Override
@@ -96,7 +99,8 @@ final class VersionRolloutTest
         mailbox.versions(versions.versioned());
         mailbox.snapshots().onApplied(Long.MAX_VALUE);
         rollout = new VersionRollout(mailbox, cluster.replica(leader), identityOf(leader),
-            (to, head, headLength, body, offset, length) -> receive(to, head, headLength), id -> schemaVersions[id]);
+            (to, head, headLength, body, offset, length) -> receive(to, head, headLength), id -> schemaVersions[id],
+            level -> level <= featureLevel);
     }
 
     private static PeerIdentity identityOf(final int memberId)
@@ -236,31 +240,38 @@ final class VersionRolloutTest
         assertFalse(rollout.checkHoldsCommand());
     }
 
-    @Test
-    void aMemberOfRelease030GetsTheSchemaThatItKnows()
+    @ParameterizedTest
+    @ValueSource(ints = {5, 6, 7})
+    void theOldestMemberGetsTheSchemaThatItKnows(final int level)
     {
         final VersionedPart part = versions.versioned().get(0);
-        assertEquals(part.baseActivation().capacity(), activatedLength(5, part.baseSchemaHash()));
-        assertEquals(part.baseSchemaHash(), rollout.reportOf(part, peer(2)).schemaHash());
-    }
-
-    @Test
-    void theFullSchemaIsActivatedIfAllMembersKnowIt()
-    {
-        final VersionedPart part = versions.versioned().get(0);
-        assertEquals(part.activation().capacity(), activatedLength(6, part.schemaHash()));
-        assertEquals(part.schemaHash(), rollout.reportOf(part, peer(2)).schemaHash());
-    }
-
-    /** The first peer runs this release, and the arguments describe the second. */
-    private int activatedLength(final int schemaVersion, final long hash)
-    {
-        schemaVersions[peer(1)] = 6;
-        schemaVersions[peer(2)] = schemaVersion;
+        schemaVersions[peer(1)] = 7;
+        schemaVersions[peer(2)] = level;
         work(1);
-        rollout.onVersionReport(
-            peer(1), polls.get(peer(1)), new Report(1, versions.versioned().get(0).schemaHash(), true));
-        rollout.onVersionReport(peer(2), polls.get(peer(2)), new Report(1, hash, true));
+        rollout.onVersionReport(peer(1), polls.get(peer(1)), new Report(1, part.schemaHash(7), true));
+        rollout.onVersionReport(peer(2), polls.get(peer(2)), new Report(1, part.schemaHash(level), true));
+
+        assertEquals(part.activation(level).capacity(), activatedLength());
+        assertEquals(part.schemaHash(level), rollout.reportOf(part, peer(2)).schemaHash());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5, 6, 7})
+    void aMemberThatIsDownCountsAsOldUnlessTheFeatureLevelIsHigher(final int level)
+    {
+        final VersionedPart part = versions.versioned().get(0);
+        featureLevel = level;
+        schemaVersions[peer(1)] = 7;
+        schemaVersions[peer(2)] = -1;
+        work(4001);
+        assertTrue(rollout.checkHoldsCommand());
+        rollout.onVersionReport(peer(1), polls.get(peer(1)), new Report(1, part.schemaHash(7), true));
+
+        assertEquals(part.activation(level).capacity(), activatedLength());
+    }
+
+    private int activatedLength()
+    {
         work(10);
         return cluster.journal(leader).records().stream()
             .filter(record -> record.type() == MemoryRecord.Type.ACCEPT && record.kind() == EntryKind.VERSION)

@@ -89,7 +89,7 @@ final class Brake
             !allowed.contains(quoted(List.of(method.name))))
         {
             throw new Refusal(Refusal.FULL, method.name + " has not run, because the service's state has reached its " +
-                "limit: delete data, or raise withHeapLimit");
+                "limit: delete data with a command that withHeapLimit allows, or raise -Xmx or withHeapLimit");
         }
     }
 

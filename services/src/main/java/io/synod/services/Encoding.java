@@ -25,6 +25,7 @@ final class Encoding
 {
     final Schema schema;
     final boolean isFormat2;
+    final boolean hasDefaultLimit;
     final RequestReader requests;
 
     /** Null if the class implements {@link ManualState}. */
@@ -47,6 +48,7 @@ final class Encoding
         this.payloads = payloads;
         this.schema = schema;
         isFormat2 = schema.has(Schema.FORMAT);
+        hasDefaultLimit = schema.has(Schema.DEFAULT_LIMIT);
         this.timerType = schema.has(ServiceClass.TIMER) ? timerType : null;
         requests = new RequestReader(service, schema);
         responses = Mappers.forResponses(schema);

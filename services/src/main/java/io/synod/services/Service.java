@@ -188,9 +188,10 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     }
 
     /**
-     * Rejects commands with {@link Reason#LIMIT_REACHED} while the state takes more heap than this. By default there is
-     * no limit. Members estimate the size only now and then, so leave a margin: a quarter of the heap is a good limit.
-     * Queries and timers are not affected.
+     * Rejects commands with {@link Reason#LIMIT_REACHED} while the state takes more heap than this. The default is
+     * about a third of the heap, and allows no command; {@link Long#MAX_VALUE} turns the limit off. Members estimate
+     * the size only now and then, so leave a margin: a quarter of the heap is a good limit. Queries and timers are not
+     * affected.
      *
      * @param allowedMethods the names of the commands that still run, such as those that delete data.
      * @return this.
@@ -386,7 +387,8 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     @Override
     public ServiceBuild serviceBuild()
     {
-        return new ServiceBuild(code.schema().inFormat1().toBytes(), code.oldestRunnable(),
+        final Schema schema = code.schema();
+        return new ServiceBuild(schema.inFormat1().toBytes(), schema.inRelease100().toBytes(), code.oldestRunnable(),
             new Blueprint(code.type.service.type, code.implementation(), code.version));
     }
 

@@ -74,6 +74,10 @@ final class ServiceClass
         service.methods.values().forEach(method -> addDetails(method, scan));
         classes = scan.classes();
         scan.add(Schema.FORMAT, "2");
+        if (!isManual)
+        {
+            scan.add(Schema.DEFAULT_LIMIT, "");
+        }
         schema = scan.schema();
     }
 
@@ -119,8 +123,8 @@ final class ServiceClass
                 " in the log: " + String.join("; ", changes) + ". Let the code of that version run until a new " +
                 "one is active, with withVersion(...).replacing(...), and keep it as long as 'synod status' says");
         }
-        final List<String> additions = (active.has(Schema.FORMAT) ? schema : schema.inFormat1()).additionsSince(active)
-            .stream().map(Schema::subjectOf).distinct().toList();
+        final List<String> additions = (active.has(Schema.FORMAT) ? schema.inRelease100() : schema.inFormat1())
+            .additionsSince(active).stream().map(Schema::subjectOf).distinct().toList();
         if (version >= ownVersion && !additions.isEmpty())
         {
             throw new SynodException(Reason.INVALID_CONFIG, name + " adds " + String.join(", ", additions) +

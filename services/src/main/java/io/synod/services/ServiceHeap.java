@@ -14,7 +14,8 @@ final class ServiceHeap
 
     private final Brake brake;
     private final AtomicReference<byte[]> order = new AtomicReference<>();
-    private long limit = Long.MAX_VALUE;
+    /** 0 if the application has set none. */
+    private long limit;
     private List<String> allowed = List.of();
     private volatile long stateBytes;
     private volatile long usedBytes;
@@ -46,9 +47,20 @@ final class ServiceHeap
         }
     }
 
-    void onMeasured(final long bytes, final long sequence)
+    void onMeasured(final long bytes, final long sequence, final boolean hasDefaultLimit)
     {
-        order.set(brake.isSetTo(bytes > limit, allowed) ? null : Brake.orderOf(sequence, bytes > limit, allowed));
+        final boolean isOver = limit > 0 ? bytes > limit : hasDefaultLimit && isUnsafe(bytes);
+        order.set(brake.isSetTo(isOver, allowed) ? null : Brake.orderOf(sequence, isOver, allowed));
+    }
+
+    private boolean isUnsafe(final long bytes)
+    {
+        return bytes > Math.max(MIN_ALARM_BYTES, safeBytes());
+    }
+
+    private long safeBytes()
+    {
+        return (long)(SAFE_SHARE * Math.max(0, availableBytes - othersBytes - otherLogsBytes));
     }
 
     long usedBytes()
@@ -67,11 +79,10 @@ final class ServiceHeap
     {
         if (brake.isOn())
         {
-            return "a service rejects commands, because its state has reached the limit of withHeapLimit";
+            return "a service rejects commands, because its state has reached its limit: raise -Xmx or withHeapLimit";
         }
-        final long safeBytes = (long)(SAFE_SHARE * Math.max(0, availableBytes - othersBytes - otherLogsBytes));
-        return stateBytes <= Math.max(MIN_ALARM_BYTES, safeBytes) ? null :
-            "a service's state takes about " + (stateBytes >> 20) + " MiB of heap, and only " + (safeBytes >> 20) +
+        return !isUnsafe(stateBytes) ? null :
+            "a service's state takes about " + (stateBytes >> 20) + " MiB of heap, and only " + (safeBytes() >> 20) +
             " MiB leave enough for its snapshots; it still accepts commands";
     }
 }

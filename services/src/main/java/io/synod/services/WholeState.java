@@ -102,7 +102,7 @@ final class WholeState implements ServiceState
         if (context.isFormat2())
         {
             heap.onUsed(bytes, context.heapBytes(), false);
-            heap.onMeasured(bytes, context.lastSequence);
+            heap.onMeasured(bytes, context.lastSequence, context.encoding.hasDefaultLimit);
         }
     }
 

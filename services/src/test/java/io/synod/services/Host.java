@@ -58,6 +58,12 @@ final class Host<S> implements ReplicatedStateMachine.Timers
         return activate(code, Schema.parse(code.schema()).inFormat1().toBytes());
     }
 
+    /** Activates a version as release 1.0.0 does. */
+    Host<S> activateInRelease100(final Service<?> code)
+    {
+        return activate(code, code.serviceBuild().schemaOf100());
+    }
+
     private Host<S> activate(final Service<?> code, final byte[] schema)
     {
         service.onActivation(code.version(), schema, timeNs);

@@ -116,8 +116,7 @@ class LargeStateTest
     @Test
     void aStateThatApproachesTheHeapRaisesAnAlarmUntilItShrinks()
     {
-        final Host<State> host = Host.active(service(0));
-        host.service.limit().onStart(0, 10 * MIB);
+        final Host<State> host = inHeap(Host.active(service(0).withHeapLimit(Long.MAX_VALUE)), 10 * MIB);
         resize(host, 4 * MIB);
         assertNull(measure(host), "there is no limit");
         assertTrue(host.service.limit().alarm().startsWith("a service's state takes about 4 MiB"));
@@ -149,6 +148,38 @@ class LargeStateTest
         unlimited.command(measure(unlimited));
         unlimited.command(on);
         assertEquals("", resize(unlimited, 1));
+    }
+
+    private static <S> Host<S> inHeap(final Host<S> host, final long bytes)
+    {
+        host.service.limit().onStart(0, bytes);
+        return host;
+    }
+
+    @Test
+    void aNewServiceRejectsCommandsAboveAThirdOfTheHeapUntilItGetsMore() throws IOException
+    {
+        final Host<State> host = inHeap(Host.active(service(0)).restoredAs(service(0)), 10 * MIB);
+        resize(host, 3 * MIB);
+        assertNull(measure(host));
+        resize(host, 4 * MIB);
+        host.command(measure(host));
+        assertTrue(resize(host, 5 * MIB).contains("raise -Xmx"));
+
+        final Host<State> larger = inHeap(host.restoredAs(service(0)), 20 * MIB);
+        larger.command(measure(larger));
+        assertEquals("", resize(larger, 5 * MIB));
+    }
+
+    @Test
+    void anOlderServiceGetsTheDefaultLimitWithItsNextVersion() throws IOException
+    {
+        final Host<State> older = new Host<>(service(0)).activateInRelease100(service(0));
+        resize(older, 4 * MIB);
+        assertNull(measure(inHeap(older.restoredAs(service(0)), 10 * MIB)));
+
+        final Service<State> next = service(0).withVersion(2);
+        assertNotNull(measure(inHeap(older.restoredAs(next), 10 * MIB).activate(next)));
     }
 
     @Test

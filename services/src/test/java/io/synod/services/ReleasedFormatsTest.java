@@ -113,11 +113,16 @@ class ReleasedFormatsTest
             "format-1.txt", transcript(new Host<>(Depot.create()).activateInFormat1(Depot.create())), Depot.create());
     }
 
+    private static Host<?> inRelease100(final Service<?> service)
+    {
+        return new Host<>(service).activateInRelease100(service);
+    }
+
     @Test
     void format2KeepsItsBytes() throws IOException
     {
-        assertPinned("format-2.txt", transcript(Host.active(Depot.create())), Depot.create());
-        final byte[] snapshot = Host.active(Service.of(StateTest.Anything.class, Containers::new)).snapshot();
+        assertPinned("format-2.txt", transcript(inRelease100(Depot.create())), Depot.create());
+        final byte[] snapshot = inRelease100(Service.of(StateTest.Anything.class, Containers::new)).snapshot();
         assertPinned("format-2-containers.txt", List.of(Base64.getEncoder().encodeToString(snapshot)),
             Service.of(StateTest.Anything.class, Containers::new));
     }

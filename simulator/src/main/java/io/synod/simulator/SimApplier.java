@@ -99,7 +99,7 @@ final class SimApplier implements MemberServices
     void serve(final SimMember member, final ClientService service, final PeerIdentity identity)
     {
         bridge = new MachineBridge(
-            mailbox, replica, service, identity, member.wire, member::versionOf, () ->
+            mailbox, replica, service, identity, member.wire, member::versionOf, level -> true, () ->
             {
                 replica.reads().wallClock(member.clock.wallNs());
                 return replica.reads().isCovered(member.clock.localNs());

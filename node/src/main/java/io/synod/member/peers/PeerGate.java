@@ -6,6 +6,7 @@ import java.util.function.LongConsumer;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.member.membership.MembersFile;
 import io.synod.protocol.MemberSet;
 import io.synod.quorum.CurrentMembership;
 import io.synod.transport.AdmissionAdapter;
@@ -176,7 +177,11 @@ public final class PeerGate
         final long peers = MemberSet.without(membership.get().members(), memberId);
         for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
         {
-            lowest = Math.min(lowest, isMember(peer, records.digestOf(peer)) ? records.versionOf(peer) : 0);
+            // A member that was absent when the cluster formed has no data, and is checked when it first arrives.
+            if (membership.digest(peer) != MembersFile.NOT_MET)
+            {
+                lowest = Math.min(lowest, isMember(peer, records.digestOf(peer)) ? records.versionOf(peer) : 0);
+            }
         }
         levelEpoch = membership.epoch();
         records.level.onLowestRecorded(lowest);

@@ -30,6 +30,9 @@ public record Schema(SortedMap<String, String> elements)
     /** The format of the version's snapshots and digests. Without this element, it is 1. */
     public static final String FORMAT = SINCE_FORMAT_2 + "format";
 
+    /** The state has a limit even without {@code withHeapLimit}. Release 1.0.0 does not know this element. */
+    public static final String DEFAULT_LIMIT = SINCE_FORMAT_2 + "defaultHeapLimit";
+
     static final String OBJECT = "object";
     static final String ENUM = "enum";
     static final String SEALED = "sealed interface";
@@ -65,6 +68,12 @@ public record Schema(SortedMap<String, String> elements)
     public Schema inFormat1()
     {
         return without(element -> element.startsWith(SINCE_FORMAT_2));
+    }
+
+    /** Returns the schema that release 1.0.0 derives from the same classes. */
+    public Schema inRelease100()
+    {
+        return without(DEFAULT_LIMIT::equals);
     }
 
     public Schema without(final Predicate<String> isOmitted)
