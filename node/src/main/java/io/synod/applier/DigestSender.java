@@ -15,8 +15,9 @@ final class DigestSender
     private static final int WINDOW = StateDigests.MAX_DIGESTS;
     /** How many of the latest samples a peer gets again when it asks. */
     private static final int REPEATED_SAMPLES = 3;
-    /** The most messages of digests that are sent at once, so that a backlog cannot crowd out a sample. */
-    private static final int MAX_BURST = 16;
+    /** Repeated digests are sent in bursts, because the peers drop what does not fit into their rings. */
+    private static final int BURST = 32;
+    private static final long BURST_INTERVAL_NS = 10_000_000L;
 
     private final DigestHistory history;
     private final StateSamples samples;
@@ -27,6 +28,10 @@ final class DigestSender
         new UnsafeBuffer(new byte[Math.max(DigestMessage.MAX_LENGTH, SampleInbox.MAX_LENGTH)]);
     private long firstSent = Long.MAX_VALUE;
     private long sentSequence = Long.MAX_VALUE;
+    /** The digests in {@code (repeatedThrough, repeatThrough]} are still to be sent again. */
+    private long repeatedThrough;
+    private long repeatThrough;
+    private long burstDueNs;
     private long nextSample;
     private boolean wantsAnswer;
 
@@ -44,25 +49,8 @@ final class DigestSender
         sentSequence = sequence - 1;
     }
 
-    /**
-     * Sends the digests of commands once there is a full message of them, if the log is idle, or ahead of a sample.
-     * A sample that overtook them would stop a diverged peer before it knows which command differs.
-     */
+    /** Sends the digests of commands once there is a full message of them, or if the log is idle. */
     int sendDigests(final boolean isIdle)
-    {
-        if (nextSample >= samples.limit())
-        {
-            return sendWindow(isIdle);
-        }
-        int sent = 0;
-        while (sent < MAX_BURST && sendWindow(true) > 0)
-        {
-            sent++;
-        }
-        return sent;
-    }
-
-    private int sendWindow(final boolean mayBePartial)
     {
         final long last = history.lastSequence();
         if (last <= sentSequence)
@@ -70,21 +58,54 @@ final class DigestSender
             return 0;
         }
         final long nextFull = (sentSequence / WINDOW + 1) * WINDOW;
-        if (nextFull > last && !mayBePartial)
+        if (nextFull > last && !isIdle)
         {
             return 0;
         }
         final long through = Math.min(nextFull, last);
         final int count = (int)Math.min(WINDOW, through - firstSent + 1);
+        // Skip digests that are no longer retained. The peers no longer have them either.
+        if (!history.has(through - count + 1) || sendWindow(through, count))
+        {
+            sentSequence = through;
+        }
+        return 1;
+    }
+
+    private boolean sendWindow(final long through, final int count)
+    {
         for (int i = 0; i < count; i++)
         {
             window[i] = history.digest(through - count + 1 + i);
         }
-        // Skip digests that are no longer retained. The peers no longer have them either.
-        if (!history.has(through - count + 1) ||
-            outbox.putDigests(scratch, DigestMessage.write(scratch, through, count, windowDigests)))
+        return outbox.putDigests(scratch, DigestMessage.write(scratch, through, count, windowDigests));
+    }
+
+    /** Makes {@link #sendRepeated} send all retained digests, so that a peer that differs can find the cause. */
+    void repeatDigests(final long nowNs)
+    {
+        repeatedThrough = 0;
+        repeatThrough = history.lastSequence();
+        burstDueNs = nowNs;
+    }
+
+    /** Returns 1 until all have been sent, so that the thread does not sleep meanwhile. */
+    int sendRepeated(final long nowNs)
+    {
+        repeatedThrough = Math.max(repeatedThrough, history.firstSequence() - 1);
+        if (repeatedThrough >= repeatThrough)
         {
-            sentSequence = through;
+            return 0;
+        }
+        if (nowNs - burstDueNs >= 0)
+        {
+            burstDueNs = nowNs + BURST_INTERVAL_NS;
+            for (int i = 0; i < BURST && repeatedThrough < repeatThrough; i++)
+            {
+                final int count = (int)Math.min(WINDOW, repeatThrough - repeatedThrough);
+                repeatedThrough += sendWindow(repeatedThrough + count, count) ? count : 0;
+            }
+            outbox.needReplica();
         }
         return 1;
     }

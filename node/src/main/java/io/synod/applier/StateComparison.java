@@ -25,7 +25,7 @@ final class StateComparison
     private static final long RESAMPLE_NS = 1_000_000_000L;
     /** The shortest time between two samples that a waiting member needs. It protects the ring of samples. */
     private static final long URGENT_NS = 100_000_000L;
-    /** How long a member that is outvoted before its first answer goes on sending, so that its peers can name it. */
+    /** How long an outvoted member keeps exchanging digests, so that it and its peers can name the cause. */
     private static final long LINGER_NS = 1_000_000_000L;
 
     private final Applier applier;
@@ -45,13 +45,13 @@ final class StateComparison
     private long sampledNs;
     private long sampleDueNs;
     private long comparedSamples;
-    private long outvotedAt = DivergenceDetector.NONE;
     private long stopNs;
     private boolean isIdle;
     private boolean isSampleWanted;
     private boolean hasNewSamples;
-    /** The peers whose divergence is in the error log. */
+    /** The peers whose divergence is in the error log, and the command that it names. */
     private long reportedPeers = MemberSet.EMPTY;
+    private long reportedSequence;
 
     StateComparison(
         final Applier applier,
@@ -154,7 +154,8 @@ final class StateComparison
         }
         compare(nowNs);
         // A named log's applier runs only for a while after its last work, and must still sample the idle state.
-        return digests + samples + ((hasMoved || health.isOutvoted) && mailbox.isSmall() ? 1 : 0);
+        return digests + samples + sender.sendRepeated(nowNs) +
+            ((hasMoved || health.isOutvoted) && mailbox.isSmall() ? 1 : 0);
     }
 
     private void followReplica()
@@ -213,10 +214,9 @@ final class StateComparison
         }
         if (detector.outvotedAt() != DivergenceDetector.NONE && !health.isOutvoted)
         {
-            outvotedAt = detector.outvotedAt();
-            stopNs = health.mayAnswer() ? nowNs : nowNs + LINGER_NS;
+            stopNs = nowNs + LINGER_NS;
             health.isOutvoted = true;
-            stopIfDue(nowNs);
+            mailbox.outbox().needReplica();
         }
         final int agreeing = caughtUp == null ? 0 : detector.agreeingFrom(caughtUp.slot());
         if (agreeing != health.agreeing)
@@ -227,16 +227,25 @@ final class StateComparison
         final Divergence divergence = detector.divergence();
         if (!Objects.equals(divergence, health.divergence))
         {
+            if ((peersOf(divergence) & ~peersOf(health.divergence)) != MemberSet.EMPTY)
+            {
+                sender.repeatDigests(nowNs);
+            }
             health.divergence = divergence;
             report(divergence);
         }
+    }
+
+    private static long peersOf(final Divergence divergence)
+    {
+        return divergence == null ? MemberSet.EMPTY : divergence.peers();
     }
 
     private void stopIfDue(final long nowNs)
     {
         if (health.isOutvoted && nowNs - stopNs >= 0)
         {
-            throw divergences.report(memberId, outvotedAt, "this member is stopped, because a majority " +
+            throw divergences.report(memberId, detector.outvotedAt(), "this member is stopped, because a majority " +
                 "has another state. Check that it runs the same code as the others; if it stops again, replace it " +
                 "(see \"Diverged state machines\" in the manual)");
         }
@@ -245,6 +254,11 @@ final class StateComparison
     private void report(final Divergence divergence)
     {
         final long outvoted = divergence != null && divergence.isBacked() ? divergence.peers() : MemberSet.EMPTY;
+        if (outvoted != MemberSet.EMPTY && divergence.sequence() != reportedSequence)
+        {
+            reportedSequence = divergence.sequence();
+            reportedPeers = MemberSet.EMPTY;
+        }
         final long news = outvoted & ~reportedPeers;
         reportedPeers = outvoted;
         for (int peer = MemberSet.first(news); peer != MemberSet.NOBODY; peer = MemberSet.next(news, peer))

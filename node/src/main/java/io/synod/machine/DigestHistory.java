@@ -83,6 +83,12 @@ public final class DigestHistory
         return restoredThrough;
     }
 
+    /** The oldest command whose digest can be known. */
+    public long firstSequence()
+    {
+        return Math.max(restoredThrough, lastSequence - capacity) + 1;
+    }
+
     /** Sequence of the last command that was applied; 0 if there is none. */
     public long lastSequence()
     {
@@ -92,7 +98,7 @@ public final class DigestHistory
     /** Whether the digest after a command is known: false if the command is unapplied, too old, or in a snapshot. */
     public boolean has(final long sequence)
     {
-        return sequence > restoredThrough && sequence <= lastSequence && sequence > lastSequence - capacity;
+        return sequence >= firstSequence() && sequence <= lastSequence;
     }
 
     /** The digest after a command for which {@link #has} is true. */

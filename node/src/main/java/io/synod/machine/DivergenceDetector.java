@@ -21,6 +21,7 @@ public final class DivergenceDetector
     private int majority = Integer.MAX_VALUE;
     private long firstCompared = Long.MAX_VALUE;
     private long outvotedAt = NONE;
+    private long outvoters = MemberSet.EMPTY;
     private Divergence divergence;
 
     public DivergenceDetector(final DigestHistory own)
@@ -47,7 +48,15 @@ public final class DivergenceDetector
         final PeerState peer = MemberSet.contains(known, from) ? peers[from] : renew(from, 0);
         for (int i = 0; i < count; i++)
         {
-            peer.add(lastSequence - count + 1 + i, digests[i]);
+            final long sequence = lastSequence - count + 1 + i;
+            if (sequence > peer.lastSequence - peer.capacity)
+            {
+                peer.add(sequence, digests[i]);
+            }
+            if (sequence < peer.firstMismatch && own.has(sequence) && own.digest(sequence) != digests[i])
+            {
+                peer.firstMismatch = sequence;
+            }
         }
     }
 
@@ -155,6 +164,7 @@ public final class DivergenceDetector
         {
             peer.agreedSequence = Math.max(peer.agreedSequence, mine.sequence());
             peer.agreedSlot = Math.max(peer.agreedSlot, mine.slot());
+            peer.firstMismatch = peer.firstMismatch <= mine.sequence() ? Long.MAX_VALUE : peer.firstMismatch;
             return;
         }
         peer.onDifference(mine.sequence(), mine.slot());
@@ -200,16 +210,17 @@ public final class DivergenceDetector
             return;
         }
         outvotedAt = outvotedAt == NONE ? sequence : Math.min(outvotedAt, sequence);
-        // One peer's digests are enough to locate the cause. The others may not have sent theirs.
-        for (int id = MemberSet.first(votes); id != MemberSet.NOBODY; id = MemberSet.next(votes, id))
-        {
-            outvotedAt = peers[id].differs() ? Math.min(outvotedAt, peers[id].differsFrom) : outvotedAt;
-        }
+        outvoters |= votes;
     }
 
     /** If a majority has another state, the first command after which one of them differs; otherwise {@link #NONE}. */
     public long outvotedAt()
     {
+        // One peer's digests are enough to locate the cause. The others may not have sent theirs.
+        for (int id = MemberSet.first(outvoters); id != MemberSet.NOBODY; id = MemberSet.next(outvoters, id))
+        {
+            outvotedAt = peers[id].differs() ? Math.min(outvotedAt, peers[id].cause()) : outvotedAt;
+        }
         return outvotedAt;
     }
 
@@ -229,6 +240,7 @@ public final class DivergenceDetector
     {
         long differing = MemberSet.EMPTY;
         long first = Long.MAX_VALUE;
+        long cause = Long.MAX_VALUE;
         boolean isBacked = false;
         for (int id = MemberSet.first(known); id != MemberSet.NOBODY; id = MemberSet.next(known, id))
         {
@@ -237,16 +249,17 @@ public final class DivergenceDetector
                 differing = MemberSet.with(differing, id);
                 isBacked = peers[id].differsFrom < first ? 1 + agreeingAfter(peers[id]) >= majority : isBacked;
                 first = Math.min(first, peers[id].differsFrom);
+                cause = Math.min(cause, peers[id].cause());
             }
         }
         if (differing == MemberSet.EMPTY)
         {
             divergence = null;
         }
-        else if (divergence == null || divergence.peers() != differing || divergence.sequence() != first ||
+        else if (divergence == null || divergence.peers() != differing || divergence.sequence() != cause ||
             divergence.isBacked() != isBacked)
         {
-            divergence = new Divergence(differing, first, isBacked);
+            divergence = new Divergence(differing, cause, isBacked);
         }
         return divergence;
     }

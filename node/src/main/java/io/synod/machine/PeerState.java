@@ -20,6 +20,11 @@ final class PeerState
     long differsFrom = DivergenceDetector.NONE;
     /** The slot of the sample that has shown that difference; {@link DivergenceDetector#NONE} if a command has. */
     long differsAtSlot;
+    /**
+     * The first retained command whose digests differ, or {@link Long#MAX_VALUE}. This locates a difference, but proves
+     * none, because it includes commands from before a member had caught up.
+     */
+    long firstMismatch = Long.MAX_VALUE;
     /** The peers that back neither side, because their samples lack the parts that differ. */
     long neutral = MemberSet.EMPTY;
 
@@ -76,6 +81,12 @@ final class PeerState
         }
     }
 
+    /** The command to name as the cause of the difference. */
+    long cause()
+    {
+        return Math.min(differsFrom, firstMismatch);
+    }
+
     /** Whether the states were equal when another peer's first differed, or later. Timers need no command. */
     boolean agreesAfter(final PeerState other)
     {
@@ -87,6 +98,7 @@ final class PeerState
     {
         neutral = MemberSet.EMPTY;
         differsFrom = DivergenceDetector.NONE;
+        firstMismatch = Long.MAX_VALUE;
         forgetAgreement();
     }
 

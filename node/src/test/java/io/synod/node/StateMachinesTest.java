@@ -9,8 +9,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -36,7 +34,6 @@ final class StateMachinesTest
     private static final int COMMANDS = 500;
     private static final int BAD_COMMAND = 333;
     private static final int SECONDS = 30;
-    private static final Pattern CAUGHT_UP = Pattern.compile("synod_caught_up(\\{.*})? 1");
 
     @TempDir
     private Path directory;
@@ -155,17 +152,7 @@ final class StateMachinesTest
         try (TestCluster cluster = new TestCluster(directory, 3, i -> machines[i]);
             Appender appender = cluster.node(0).newAppender())
         {
-            // A member does not compare each command while it catches up after startup.
-            final int early = 100;
-            for (int i = 0; i < 3; i++)
-            {
-                final SynodNode node = cluster.node(i);
-                TestCluster.await("caught up", () -> node.metrics().lines().anyMatch(CAUGHT_UP.asMatchPredicate()));
-            }
-            TestCluster.append(appender, 1, early, TestCluster.NOBODY);
-            TestCluster.await("applied", () -> Stream.of(machines).allMatch(machine -> machine.applied.get() == early));
-
-            TestCluster.append(appender, early + 1, COMMANDS - early, TestCluster.NOBODY);
+            TestCluster.append(appender, 1, COMMANDS, TestCluster.NOBODY);
             TestCluster.await("it is found", () -> cluster.node(1).fault() != null);
             final DivergenceFault fault = (DivergenceFault)cluster.node(1).fault();
             assertEquals(1, fault.memberId());

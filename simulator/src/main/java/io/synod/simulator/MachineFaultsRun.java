@@ -141,16 +141,21 @@ public final class MachineFaultsRun
 
     private void corruptByCommand()
     {
-        cluster.network.isOrdered = true;
         client.load = SimProber.Load.COMMANDS;
         cluster.events.runFor(random.between(SECOND_NS, 2 * SECOND_NS));
         final int victim = otherThan(MemberSet.NOBODY);
         machines.corruptFrom(victim, leader().replica().timeNs() + 1);
+        if (victim != leader().memberId && random.chance(0.5))
+        {
+            // The peers' digests of that command are lost.
+            cluster.network.shape(Shapes.ISOLATE, victim);
+            cluster.events.runFor(random.between(SECOND_NS, 3 * SECOND_NS));
+            cluster.network.healAll();
+        }
         awaitOutvoted(victim);
         final long named = cluster.member(victim).divergedAt;
         Violation.check(named == machines.lastOnCorrectState, "H7",
             "a member names command {}, although command {} corrupted it", named, machines.lastOnCorrectState);
-        cluster.network.isOrdered = false;
     }
 
     /** The samples that a member sends while it is cut off are lost. */
@@ -203,6 +208,8 @@ public final class MachineFaultsRun
         await("H4", "states that all differ are not reported by every member", LIMIT_NS, () -> cluster.setOf(member ->
             member.isAlive() && divergenceOf(member) != null && !divergenceOf(member).isBacked() &&
             divergenceOf(member).peers() == MemberSet.without(all, member.memberId)) == all);
+        // An outvoted member stops after a second.
+        cluster.events.runFor(2 * SECOND_NS);
         Violation.check(machines.outvoted == MemberSet.EMPTY, "H4",
             "the member set {} stopped as diverged, although no majority has a different state", machines.outvoted);
     }

@@ -38,8 +38,6 @@ final class SimNetwork extends SimPart
     private long sent;
     private int inFlight;
     private long linkChanges;
-    /** Whether calm links keep the order of frames, as Aeron does. They then have a constant delay. */
-    boolean isOrdered;
 
     SimNetwork(final SimOptions options, final EventQueue events, final Receiver receiver)
     {
@@ -213,7 +211,7 @@ final class SimNetwork extends SimPart
         long delayNs = options.delayNs() / 4 + random.exponential(options.delayNs());
         if (isCalmLink)
         {
-            delayNs = Math.min(isOrdered ? options.delayNs() : delayNs, options.timing().heartbeatIntervalNs() / 2);
+            delayNs = Math.min(delayNs, options.timing().heartbeatIntervalNs() / 2);
         }
         else if (random.chance(heavyTail))
         {
