@@ -5,7 +5,8 @@ package io.synod.journal;
  * Tracks where the writer appends the next record, and rolls over to the next segment. Until the next segment has been
  * preallocated, the end of the current segment is a reserve that entries may not use. The reserve is for promises and
  * marks (records that have only a ballot or a slot), so that a member with a full disk can still vote. Most entries
- * also leave the space before it, the change reserve, so that the membership can still change.
+ * also leave the space before it, the change reserve, so that the membership can still change, and decided marks can
+ * still be written.
  */
 final class JournalTail
 {
@@ -122,12 +123,11 @@ final class JournalTail
         return ensureSpace(recordLength, reserveLength / SNAPSHOT_PART);
     }
 
-    /** Returns whether even a record without a body would use a reserve. */
+    /** Returns whether even a record without a body would use the reserve for promises. */
     boolean isNearlyFull()
     {
         final long limit = Math.min(files.filledLimit(), segment.limit());
-        final boolean isInReserve = position + RecordDescriptor.HEADER_LENGTH + reserveLength +
-            changeReserve(RecordDescriptor.HEADER_LENGTH) > limit;
+        final boolean isInReserve = position + RecordDescriptor.HEADER_LENGTH + reserveLength > limit;
         return isInReserve && segments.at(segment.limit()) == null && !files.isGrownByWriter();
     }
 

@@ -49,10 +49,12 @@ final class ChangeReserveTest
         appendUntilFull(EntryKind.BATCH, 0);
         assertEquals(Journal.NO_SPACE, journal.openBody(0));
         assertFalse(journal.prepareSpace(0));
-        assertTrue(journal.isNearlyFull());
+        assertFalse(journal.isNearlyFull());
 
         assertNotEquals(Journal.NO_SPACE, journal.openBodyInReserve(256));
         assertTrue(appendUntilFull(EntryKind.MEMBERSHIP, 256) >= 40);
+        appendUntilFull(EntryKind.MEMBERSHIP, 0);
+        assertTrue(journal.isNearlyFull());
         assertNotEquals(Journal.FULL, journal.appendPromise(2 * BALLOT));
     }
 

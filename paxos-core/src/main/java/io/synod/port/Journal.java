@@ -98,8 +98,8 @@ public interface Journal extends JournalRecords
     boolean isStateDue();
 
     /**
-     * Whether only the space reserved for membership changes, promises and snapshots is left. The replica then skips
-     * optional calls of {@link #appendDecidedMark}.
+     * Whether only the space reserved for promises and snapshots is left. The replica then skips optional calls of
+     * {@link #appendDecidedMark}.
      */
     default boolean isNearlyFull()
     {

@@ -363,7 +363,7 @@ public final class Replica extends ReplicaPart
         fillSource.abandonLost(times, nowNs);
         workCount += fillSource.work(log.decidedThrough());
         workCount += role() == Role.FOLLOWER ? follower.fetchMissing() : 0;
-        workCount += log.marks.work();
+        workCount += log.marks.work(space);
         workCount += log.workCopy();
         workCount += memberRole.work(!heartbeats.isCampaignLimitReached());
         workCount += heartbeats.work();

@@ -39,6 +39,13 @@ final class FullDisksTest
         assertNull(FullDisks.run(1798945005040L).failure());
     }
 
+    /** In this seed, a series of crashes would fill the disks with the records of the same slots. */
+    @Test
+    void slotsThatWereDecidedAgainAreMarkedBeforeTheNextCrash()
+    {
+        assertNull(FullDisks.run(1798945005358L).failure());
+    }
+
     /** In this seed, ballots that decide nothing fill all disks. */
     @Test
     void aClusterWhoseDisksHoldOnlyUndecidedSlotsResumesWithMoreSpace()

@@ -20,7 +20,7 @@ public final class ElectionsOnFullDisks
     /** Runs a seed. */
     public static SimReport run(final long seed)
     {
-        final SimOptions full = FullDisks.options(seed, Integer.MAX_VALUE);
+        final SimOptions full = FullDisks.options(seed);
         return SimRun.runWithSpareSpace(
             new SimOptions(seed, full.membership(), full.timing(), full.limits(), full.safetyNs(), full.loss(),
                 full.copies(), full.backPressure(), full.delayNs(), full.heavyTail(), full.diskNs(), full.clients(),

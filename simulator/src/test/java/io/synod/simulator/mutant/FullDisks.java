@@ -25,16 +25,7 @@ public final class FullDisks
     /** Runs a seed. */
     public static SimReport run(final long seed)
     {
-        return SimRun.run(recoverable(seed), number -> true, null);
-    }
-
-    /**
-     * After a crash, all slots since the last decided mark are undecided again. With rare marks, a series of crashes
-     * fills the disk with their records, and only an operator can help: see {@link ElectionsOnFullDisks}.
-     */
-    private static SimOptions recoverable(final long seed)
-    {
-        return withRemainder(options(seed, MAX_SLOTS));
+        return SimRun.run(withRemainder(options(seed)), number -> true, null);
     }
 
     /** Varies the space that whole journal files leave. A snapshot that fits there needs no reserve. */
@@ -44,14 +35,15 @@ public final class FullDisks
         return options.withDisks(options.disks().withSize(SEGMENT_LENGTH, size));
     }
 
-    static SimOptions options(final long seed, final int maxMarkSlots)
+    /** Decided marks are as rare as by default, so that a crash leaves many slots undecided again. */
+    static SimOptions options(final long seed)
     {
         final SimOptions drawn = SimOptions.draw(seed);
         final Limits limits = drawn.limits();
         // What is undecided cannot be truncated: it must be the smaller part of the log.
         final Limits shortWindow = new Limits(Math.min(limits.windowSlots(), MAX_SLOTS), limits.windowBytes(),
             limits.maxBatchLength(), limits.maxCommandLength(), limits.maxSessions(), limits.rememberedRequests(),
-            limits.fetchSlots(), Math.min(limits.decidedMarkSlots(), maxMarkSlots));
+            limits.fetchSlots(), Limits.defaults().decidedMarkSlots());
         return drawn.withLimits(shortWindow)
             .withDisks(drawn.disks().withSize(SEGMENT_LENGTH, SEGMENTS * (long)SEGMENT_LENGTH));
     }
@@ -61,7 +53,7 @@ public final class FullDisks
     {
         if (args.length == 1)
         {
-            SimRun.run(recoverable(Long.parseLong(args[0])), number -> true, System.out::println);
+            SimRun.run(withRemainder(options(Long.parseLong(args[0]))), number -> true, System.out::println);
             return;
         }
         for (long seed = Long.parseLong(args[0]); seed < Long.parseLong(args[1]); seed++)
