@@ -112,6 +112,24 @@ final class FirstSegment
         onFound(last.length, segments.count() == 1 || SegmentDescriptor.beganShort(last.buffer));
     }
 
+    /**
+     * Fills the {@link Holes} of files that have grown, from a durable position on. It omits the part of the last file
+     * after the tail, for which the journal can wait.
+     */
+    void fillHoles(final SegmentView scanned, final long durablePosition, final long tailPosition)
+    {
+        for (Segment segment = scanned.at(durablePosition); segment != null; segment = scanned.after(segment))
+        {
+            if (SegmentDescriptor.beganShort(segment.buffer))
+            {
+                final long from = Math.max(durablePosition, segment.basePosition);
+                final boolean isLast = segment.basePosition == lastBasePosition();
+                Holes.fill(storage, segment, segment.offset(from),
+                    isLast ? (int)(tailPosition - segment.basePosition) : segment.length);
+            }
+        }
+    }
+
     private void onFound(final int lastFileLength, final boolean mayLackBlocks)
     {
         if (lastFileLength < segments.segmentLength())
@@ -143,7 +161,7 @@ final class FirstSegment
         final int offset = (int)(position - lastBasePosition());
         final boolean isShort = segments.growing() != null;
         final int length = isShort ? (int)(segments.filledLimit() - position) : segments.segmentLength() - offset;
-        requireSpace(storage.fill(name, offset, length, SegmentAllocator.PIECE_LENGTH), name);
+        requireSpace(Holes.zero(storage, name, offset, length), name);
         if (!isShort)
         {
             segments.filledLimit(Segments.ALL_FILLED);
@@ -164,7 +182,8 @@ final class FirstSegment
         if (!isFilled() && segments.growing() == null)
         {
             segments.filledLimit(tailPosition);
-            requireSpace(fill(tailPosition), segments.at(tailPosition).name);
+            // A small journal starts even without space, so that a full disk does not keep its node from recovering.
+            requireSpace(fill(tailPosition) || storage.isSmall(), segments.at(tailPosition).name);
         }
     }
 

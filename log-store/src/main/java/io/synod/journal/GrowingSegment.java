@@ -46,13 +46,33 @@ final class GrowingSegment
     }
 
     /**
+     * Fills the {@link Holes} after the tail at startup; that part must contain only zeros. If the disk is full, the
+     * writer may not use that part until the syncer has filled it.
+     */
+    void refill(final long tailPosition)
+    {
+        final int offset = (int)(tailPosition - basePosition);
+        final int length = initialLength - offset;
+        // Asking for space releases the catalog's reserve, if this is the catalog's journal.
+        if (length > 0 && !fill(offset, length) && !(storage.hasSpaceFor(length) && fill(offset, length)))
+        {
+            wantedLength = initialLength;
+            segments.filledLimit(tailPosition);
+        }
+    }
+
+    private boolean fill(final int offset, final int length)
+    {
+        return storage.fill(name, offset, length, SegmentAllocator.PIECE_LENGTH);
+    }
+
+    /**
      * Extends the file to fit the padding record that closes it. The writer may do this at any time once the successor
      * exists, because the syncer then leaves this file alone.
      */
     boolean extendFor(final long position, final int length)
     {
-        return storage.freeSpaceToTruncate(length) &&
-            storage.fill(name, (int)(position - basePosition), length, SegmentAllocator.PIECE_LENGTH);
+        return storage.freeSpaceToTruncate(length) && fill((int)(position - basePosition), length);
     }
 
     static int firstLength(final int segmentLength)
@@ -75,8 +95,7 @@ final class GrowingSegment
         final int from = (int)(segments.filledLimit() - basePosition);
         final int needed = (int)Math.min(segments.segmentLength(), neededLimit - basePosition);
         final int length = BitUtil.findNextPositivePowerOfTwo(needed);
-        if (length == segments.segmentLength() ||
-            !storage.fill(name, from, length - from, SegmentAllocator.PIECE_LENGTH))
+        if (length == segments.segmentLength() || !fill(from, length - from))
         {
             wantedLength = length;
             segments.wakeSyncer();

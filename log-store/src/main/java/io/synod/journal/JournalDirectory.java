@@ -246,6 +246,7 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
             files, segments, identity, mark, mark.bootId() == storage.bootId()).run();
         first.onRecovered(segments, recovery.tailPosition());
         LazyZeros.fillHoles(storage, segments, Math.max(files.firstPosition(), recovery.durablePosition()));
+        first.fillHoles(segments, Math.max(files.firstPosition(), mark.durablePosition()), recovery.tailPosition());
         if (mark.isCutting() || recovery.firstByteAfterTail() >= 0)
         {
             final boolean wasBegun = mark.isCutting();
@@ -254,6 +255,10 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
             // startup, they may exist only in the page cache.
             final boolean isRewriteNeeded = first.fillFrom(recovery.tailPosition()) || wasBegun;
             recovery.cutTail(isRewriteNeeded);
+        }
+        else if (files.growing() != null)
+        {
+            files.growing().refill(recovery.tailPosition());
         }
         return recovery;
     }

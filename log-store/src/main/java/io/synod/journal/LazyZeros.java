@@ -17,8 +17,6 @@ final class LazyZeros
     /** The pause between two steps, which leaves most of the disk's time to the records. */
     static final long PAUSE_NS = 20_000_000L;
 
-    private static final int SECTOR_LENGTH = 512;
-
     final SyncLoad load;
     private final Storage storage;
     private final Segments segments;
@@ -64,7 +62,7 @@ final class LazyZeros
     {
         if (!isMarked)
         {
-            final Storage.NewFile marker = storage.create(MARKER_NAME, 0, SECTOR_LENGTH);
+            final Storage.NewFile marker = storage.create(MARKER_NAME, 0, Holes.SECTOR_LENGTH);
             if (!marker.fill(0))
             {
                 return false;
@@ -100,9 +98,8 @@ final class LazyZeros
     }
 
     /**
-     * Reserves space for all holes of lazy segments, without changing their contents. Startup calls this before it
-     * stores into a mapping, because on a full disk a store into a hole kills the process. Holes may also lie before
-     * the tail: in padding, and in a body that consists of zeros.
+     * Reserves space for all {@link Holes} of lazy segments, before startup stores into a mapping. Holes may also lie
+     * before the tail: in padding, and in a body that consists of zeros.
      */
     static void fillHoles(final Storage storage, final SegmentView segments, final long durablePosition)
     {
@@ -117,26 +114,8 @@ final class LazyZeros
         }
         for (Segment segment = segments.at(durablePosition); segment != null; segment = segments.after(segment))
         {
-            fillZeroSectors(storage, segment, segment.offset(Math.max(durablePosition, segment.basePosition)));
-        }
-    }
-
-    private static void fillZeroSectors(final Storage storage, final Segment segment, final int fromOffset)
-    {
-        int offset = fromOffset & -SECTOR_LENGTH;
-        while (offset < segment.length)
-        {
-            int end = offset;
-            while (end < segment.length && Recovery.isZero(segment.buffer, end, end + SECTOR_LENGTH))
-            {
-                end += SECTOR_LENGTH;
-            }
-            if (end > offset)
-            {
-                SmallFile.requireSpace(storage, segment.name,
-                    storage.fill(segment.name, offset, end - offset, SegmentAllocator.PIECE_LENGTH));
-            }
-            offset = end + SECTOR_LENGTH;
+            final int offset = segment.offset(Math.max(durablePosition, segment.basePosition));
+            Holes.fill(storage, segment, offset, segment.length);
         }
     }
 }

@@ -63,11 +63,11 @@ final class WriteBack
         final int needed = lengthWith(length, pieces);
         if (needed > length)
         {
-            SmallFile.requireSpace(
-                storage, name, storage.fill(name, length, needed - length, SegmentAllocator.PIECE_LENGTH));
+            SmallFile.requireSpace(storage, name, Holes.zero(storage, name, length, needed - length));
         }
         try (Segment segment = Segment.open(storage, name))
         {
+            Holes.fill(storage, segment, pieces.get(0).offset(), lengthWith(0, pieces));
             for (final Piece piece : pieces)
             {
                 segment.write(segment.basePosition + piece.offset(), ByteBuffer.wrap(piece.bytes().byteArray()));

@@ -154,6 +154,44 @@ class SmallJournalTest
         assertEquals(32 << 10, storage.filledLength(FIRST));
     }
 
+    /** Returns a disk on which the file has kept its length of 64 KiB, but only the blocks of its one entry. */
+    private static BlockStorage afterPowerFailure()
+    {
+        final BlockStorage storage = new BlockStorage().small();
+        final MappedJournal journal = MappedJournal.open(storage, CONFIG, Journals.INCARNATION);
+        append(journal, 1, 33_000);
+        Journals.settle(journal);
+        storage.losePower((name, block) -> true, changes -> changes);
+        return storage;
+    }
+
+    @Test
+    void startupFillsTheHolesThatAPowerFailureHasLeft()
+    {
+        final BlockStorage storage = afterPowerFailure();
+        final MappedJournal journal = MappedJournal.open(storage, CONFIG, Journals.INCARNATION);
+        storage.fillUp();
+
+        append(journal, 2, 5000);
+    }
+
+    @Test
+    void holesOnAFullDiskMakeTheJournalWaitForSpace()
+    {
+        final BlockStorage storage = afterPowerFailure();
+        storage.fillUp();
+        final MappedJournal journal = MappedJournal.open(storage, CONFIG, Journals.INCARNATION);
+
+        assertEquals(MappedJournal.FULL, Journals.append(journal, Journals.entry(2, 3, 5000)));
+        Journals.settle(journal);
+        assertTrue(journal.syncer().isOutOfSpace());
+
+        storage.capacity(Long.MAX_VALUE);
+        journal.syncer().doWork(Long.MAX_VALUE / 2);
+        append(journal, 2, 5000);
+        append(journal, 3, 100_000);
+    }
+
     @Test
     void aFileThatHasLostDurableRecordsAtItsEndIsRefused() throws IOException
     {

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.agrona.IoUtil;
 
 import io.synod.LogOptions;
+import io.synod.journal.DiskReserves;
 import io.synod.journal.DiskStorage;
 import io.synod.journal.SharedDescriptors;
 import io.synod.journal.StorageFault;
@@ -231,14 +232,14 @@ public final class LogDirectories
      * Opens the write-ahead file that the journals share, and restores their last records from it. Call this before any
      * journal is opened. The file is smaller if the node's journal segments are small.
      */
-    WriteAhead openWriteAhead(final int nodesSegmentLength) throws IOException
+    WriteAhead openWriteAhead(final int nodesSegmentLength, final DiskReserves reserves) throws IOException
     {
         final Set<Integer> withJournal =
             allIds().stream().filter(id -> Files.isDirectory(journalOf(id))).collect(Collectors.toSet());
         final int length = Math.max(MIN_WRITE_AHEAD_LENGTH, Math.min(WRITE_AHEAD_LENGTH, nodesSegmentLength / 4));
         return WriteAhead.open(DiskStorage.openSmall(root, new SharedDescriptors(2)), length,
             new SecureRandom().nextLong(), withJournal,
-            id -> DiskStorage.openSmall(journalOf(id), new SharedDescriptors(1)));
+            id -> DiskStorage.openSmall(journalOf(id), new SharedDescriptors(1)).reserving(reserves, false));
     }
 
     private Path journalOf(final int id)

@@ -119,9 +119,9 @@ public final class ReplicaManager
         {
             DiskStorage.makeDirectory(root);
             directories.finishDeletions();
-            threads.writeAhead = directories.openWriteAhead(node.journal().segmentLength());
             threads.reserves = new DiskReserves(
                 root, NamedConfig.journal(node.journal(), node.replica().limits(), LogPlan.CATALOG).segmentLength());
+            threads.writeAhead = directories.openWriteAhead(node.journal().segmentLength(), threads.reserves);
             nodes().control().freeSpace = this::freeSpaceForFile;
             for (final int id : directories.ids())
             {

@@ -45,6 +45,9 @@ final class Blocks implements Storage.NewFile
     private boolean isFinished;
     private boolean isBegun;
 
+    /** Whether the file was mapped as one that grows, by zeros that are not synced. */
+    private boolean isGrowing;
+
     /** The contents of blocks whose fsync failed. They are considered clean until they change again. */
     private final Map<Integer, byte[]> dropped = new HashMap<>();
 
@@ -72,6 +75,7 @@ final class Blocks implements Storage.NewFile
         System.arraycopy(disk, 0, copy.disk, 0, length);
         System.arraycopy(cache, 0, copy.cache, 0, length);
         copy.filled = filled;
+        copy.isGrowing = isGrowing;
         copy.size = size;
         copy.durableSize = durableSize;
         copy.dropped.putAll(dropped);
@@ -83,6 +87,7 @@ final class Blocks implements Storage.NewFile
     Blocks reuse()
     {
         zeroed = 0;
+        isGrowing = false;
         isFinished = false;
         isBegun = false;
         return this;
@@ -154,6 +159,7 @@ final class Blocks implements Storage.NewFile
     /** Simulates mapping beyond the end of the file: Java extends the file, and the storage cuts it back. */
     void mapBeyondEnd(final int mappedLength)
     {
+        isGrowing = true;
         if (mappedLength > length)
         {
             length = mappedLength;
@@ -307,7 +313,7 @@ final class Blocks implements Storage.NewFile
             Arrays.fill(disk, size, length, (byte)0);
         }
         durableSize = size;
-        if (storage.mayLeaveUnsynced(BLOCK_LENGTH))
+        if (storage.mayLeaveUnsynced(BLOCK_LENGTH) || isGrowing)
         {
             holes.set(0, filled / BLOCK_LENGTH);
             holes.andNot(allocated);

@@ -204,8 +204,8 @@ final class StorageMutants
         Mutant.of("Startup fills the holes of one segment only", "full disk", "journal/LazyZeros.java",
             "segment = segments.after(segment))",
             "segment = null)"),
-        Mutant.of("Startup takes a sector that begins with zeros for a hole", "recovery", "journal/LazyZeros.java",
-            "end, end + SECTOR_LENGTH))",
+        Mutant.of("Startup takes a sector that begins with zeros for a hole", "recovery", "journal/Holes.java",
+            "end, Math.min(segment.length, end + SECTOR_LENGTH)))",
             "end, end + 1))"));
 
     private StorageMutants()
