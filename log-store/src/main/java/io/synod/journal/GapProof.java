@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 import org.agrona.DirectBuffer;
 import org.agrona.collections.LongHashSet;
@@ -18,6 +19,9 @@ import org.agrona.collections.LongHashSet;
  * at its start, and had the chain of its promised ballot throughout. No record of such a span can change the value of a
  * stored slot, and the second mark restates the promise and the chain. So a gap in it is harmless if every slot that
  * the span has added still has a record: in the span, or later as a decided entry.
+ * <p>
+ * A truncated journal needs none of the records before its first mark with state. A gap there may hide an earlier
+ * mark, and starting at the next one then drops more slots. So such a gap is harmless if those slots are all decided.
  */
 final class GapProof
 {
@@ -31,11 +35,18 @@ final class GapProof
         final LongHashSet missingSlots = new LongHashSet();
 
         /** The position of the last record that the proof needs. */
-        long provenAt;
+        long provenAt = Long.MAX_VALUE;
     }
 
     private final List<Span> candidates = new ArrayList<>();
     private Span open = new Span();
+
+    /** A truncated journal's first mark lies before this position. 0 after that mark, and if nothing is truncated. */
+    private long headLimit;
+
+    /** The span before a truncated journal's first mark, and the last slot that this mark drops. */
+    private final Span head = new Span();
+    private long droppedThrough = Long.MAX_VALUE;
 
     // The following fields describe the open span.
 
@@ -43,6 +54,12 @@ final class GapProof
     private long chainBallot;
     private int life;
     private long lastSlot;
+
+    /** The records begin at {@code firstPosition}, which exceeds {@code startPosition} in a truncated journal. */
+    GapProof(final long startPosition, final long firstPosition, final int segmentLength)
+    {
+        headLimit = firstPosition > startPosition ? firstPosition + segmentLength : 0;
+    }
 
     void onGap(final long position, final long limit)
     {
@@ -56,6 +73,7 @@ final class GapProof
         final long slot = RecordDescriptor.slot(buffer, offset);
         if (RecordDescriptor.isMarkWithState(kind, buffer, offset))
         {
+            endHead(buffer, offset);
             endSpan(buffer, offset);
             beginSpan(buffer, offset);
         }
@@ -75,6 +93,22 @@ final class GapProof
         {
             onCopy(slot, RecordDescriptor.position(buffer, offset));
         }
+        final boolean isDecided = kind == RecordDescriptor.DECIDED_MARK || kind == RecordDescriptor.DECIDED_ENTRY ||
+            kind == RecordDescriptor.SNAPSHOT;
+        if (isDecided && slot >= droppedThrough)
+        {
+            head.provenAt = Math.min(head.provenAt, RecordDescriptor.position(buffer, offset));
+        }
+    }
+
+    private void endHead(final DirectBuffer mark, final int offset)
+    {
+        if (RecordDescriptor.position(mark, offset) < headLimit)
+        {
+            head.gaps.putAll(open.gaps);
+            droppedThrough = RecordDescriptor.firstSequence(mark, offset);
+        }
+        headLimit = 0;
     }
 
     private void beginSpan(final DirectBuffer mark, final int offset)
@@ -124,7 +158,8 @@ final class GapProof
     NavigableMap<Long, Long> harmlessGaps(final long tailPosition)
     {
         final NavigableMap<Long, Long> gaps = new TreeMap<>();
-        candidates.stream().filter(span -> span.missingSlots.isEmpty() && span.provenAt < tailPosition)
+        Stream.concat(Stream.of(head), candidates.stream())
+            .filter(span -> span.missingSlots.isEmpty() && span.provenAt < tailPosition)
             .forEach(span -> gaps.putAll(span.gaps));
         return gaps;
     }

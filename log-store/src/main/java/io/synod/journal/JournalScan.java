@@ -28,7 +28,7 @@ final class JournalScan
     private final DamageReports reports;
     private final ScanInput input;
     private final RecordVerifier verifier;
-    private final GapProof proof = new GapProof();
+    private final GapProof proof;
     private final Entry entry = new Entry();
     private long position;
     private long unreadablePosition = -1;
@@ -37,13 +37,14 @@ final class JournalScan
     private long lastSlot = Slot.NONE;
     private long lostRecords;
 
-    JournalScan(final Segments files, final Incarnation incarnation, final DamageReports reports, final ScanInput input)
+    JournalScan(final Segments files, final Identity identity, final DamageReports reports, final ScanInput input)
     {
         this.files = files;
-        this.incarnation = incarnation;
+        this.incarnation = identity.incarnation();
         this.reports = reports;
         this.input = input;
         verifier = new RecordVerifier(null, incarnation, null);
+        proof = new GapProof(identity.startPosition(), firstKept(), files.segmentLength());
     }
 
     void run(final long tailPosition) throws IOException

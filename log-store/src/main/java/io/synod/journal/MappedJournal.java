@@ -355,7 +355,10 @@ public final class MappedJournal extends IndexedRecords implements Journal
         return point >= 0 && truncationPoints.basePosition(point) > files.neededFrom();
     }
 
-    /** On a full disk, a file is removed even if that drops slots whose records are still needed, or a gap's proof. */
+    /**
+     * On a full disk, a file is removed even if that drops slots whose records are still needed, or if the journal then
+     * begins with a gap.
+     */
     private int findPoint(final long throughSlot, final long neededPosition)
     {
         final boolean isFree = neededPosition >= tail.position() || syncer.isOutOfSpace();
@@ -519,7 +522,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
      */
     public void scan(final ScanInput input) throws IOException
     {
-        new JournalScan(files, incarnation(), damage.reports, input).run(tailMark.getAcquire());
+        new JournalScan(files, directory.identity(), damage.reports, input).run(tailMark.getAcquire());
     }
 
     /** Returns the position up to which the member may acknowledge records. Never decreases. Writer thread only. */

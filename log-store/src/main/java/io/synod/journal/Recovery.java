@@ -63,7 +63,7 @@ final class Recovery
     private final Segments files;
     private final SegmentView segments;
     private final RecordScanner scanner;
-    private final GapProof proof = new GapProof();
+    private final GapProof proof;
     private final List<Damage> damages = new ArrayList<>();
     /** All damage and its consequences, ordered by position. */
     final List<JournalDamage> verdicts = new ArrayList<>();
@@ -89,6 +89,7 @@ final class Recovery
         this.files = files;
         this.segments = segments;
         this.scanner = new RecordScanner(segments, files.firstPosition(), identity, mark.life());
+        this.proof = new GapProof(identity.startPosition(), files.firstPosition(), files.segmentLength());
         this.durablePosition = mark.durablePosition();
         this.isMemoryKept = mark.isMemoryKept(isThisBoot);
         this.lastGoodEnd = scanner.position();

@@ -62,7 +62,7 @@ final class Replayer
             if (!gaps.isEmpty() && gaps.containsKey(position))
             {
                 position = gaps.get(position);
-                isAfterGap = true;
+                isAfterGap = isBegun;
             }
             final Segment segment = records.segments.at(position);
             final int offset = segment.offset(position);

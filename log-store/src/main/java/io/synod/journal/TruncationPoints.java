@@ -60,7 +60,7 @@ final class TruncationPoints
     /**
      * Returns the index of the last point at which the journal can be truncated, or -1. The point must be durable, and
      * truncating there must keep all slots after {@code throughSlot} and all records from {@code neededPosition} on.
-     * Its segment must have no lost header up to the point, because a {@link GapProof} needs the mark before that.
+     * Its segment must have no lost header up to the point, or startup might begin at a later mark and drop more.
      * {@code nextLost} returns the position of the first lost header after a given one.
      */
     int find(

@@ -63,10 +63,10 @@ record Rot(BlockStorage storage, int segmentLength, SimRandom random)
     }
 
     /**
-     * Corrupts a record that ends at or before {@code durableMark}. Returns true if its header is destroyed, in which
-     * case the member must refuse to start, unless later records replace it.
+     * Corrupts a record that ends at or before {@code durableMark}. Returns its position if its header is destroyed,
+     * and otherwise 0. The member must then refuse to start, unless later records replace the header.
      */
-    boolean strike(
+    long strike(
         final LongArrayList ends, final MemoryJournal memory, final long durableMark, final boolean isHeader)
     {
         int records = 0;
@@ -81,7 +81,7 @@ record Rot(BlockStorage storage, int segmentLength, SimRandom random)
         }
         if (records == oldest)
         {
-            return false;
+            return 0;
         }
         // Prefer recent records: peers may not have them yet, so damage matters most there.
         final int first = random.chance(0.5) ? Math.max(oldest, records - RECENT_RECORDS) : oldest;
@@ -90,14 +90,14 @@ record Rot(BlockStorage storage, int segmentLength, SimRandom random)
         final int bodyLength = bodyLengthOf(memory.records().get(record));
         if (isHeader)
         {
-            return loseHeader(
-                start, (int)(ends.getLong(record) - start), startOf(ends, memory, random.between(0, records - 1)));
+            final long otherStart = startOf(ends, memory, random.between(0, records - 1));
+            return loseHeader(start, (int)(ends.getLong(record) - start), otherStart) ? start : 0;
         }
         if (bodyLength > 0)
         {
             flip(start + RecordDescriptor.HEADER_LENGTH + random.between(0, bodyLength - 1));
         }
-        return false;
+        return 0;
     }
 
     /**

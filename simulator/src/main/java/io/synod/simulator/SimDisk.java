@@ -174,7 +174,7 @@ final class SimDisk extends SimPart
     void rot(final boolean isHeader)
     {
         final long durableMark = rot.durableMark(ends, memory, durableRecords);
-        isLost |= rot.strike(ends, memory, durableMark, isHeader);
+        isLost |= rot.strike(ends, memory, durableMark, isHeader) != 0;
     }
 
     /**

@@ -143,16 +143,98 @@ public final class LostHeaderTest
         final long position = acceptInto(1);
         storeAgain(ROUND, decided);
         journal.close();
-        final String second =
-            storage.list().stream().filter(name -> name.endsWith(".segment")).sorted().toList().get(1);
-        storage.bytes(second).setMemory((int)position - SEGMENT_LENGTH, HEADER_LENGTH, (byte)0x55);
-        storage.makeDurable(second);
+        loseHeader(position);
         open();
         truncateAndRestart();
+        assertEquals(0, journal.firstPosition());
 
         acceptInto(2);
         truncateAndRestart();
         assertEquals(2 * SEGMENT_LENGTH, journal.firstPosition());
+    }
+
+    @Test
+    void aTruncationOnAFullDiskLeavesAJournalThatStarts()
+    {
+        final long position = acceptInto(1);
+        storeAgain(ROUND, decided);
+        journal.close();
+        loseHeader(position);
+        open();
+        storage.fillUp();
+        while (!journal.syncer().isOutOfSpace())
+        {
+            acceptor.promise(acceptor.promisedBallot() + ROUND);
+            sync();
+        }
+        final long ballot = acceptor.promisedBallot();
+        accept(ballot, decided + 1);
+        accept(ballot, decided + 2);
+
+        truncateAndRestart();
+        assertEquals(SEGMENT_LENGTH, journal.firstPosition());
+    }
+
+    @Test
+    void aTruncatedEntryMayBeAcceptedAgainAfterItsHeaderIsLost()
+    {
+        final long position = acceptInto(1);
+        acceptor.reAccept(2 * ROUND, decided, decided, decided);
+        accept(2 * ROUND, decided + 1);
+        truncateAndRestart();
+        final String before = state(decided + 1);
+        journal.close();
+        loseHeader(position);
+
+        open();
+        assertEquals(before, state(journal.firstSlotKept()));
+    }
+
+    @Test
+    void aLostFirstMarkIsReplacedByTheNextOneOnlyIfAllItsSlotsAreDecided()
+    {
+        acceptInto(1);
+        final long position = journal.tailPosition() - HEADER_LENGTH;
+        truncateAndRestart();
+        accept(ROUND, decided + 1);
+        mark();
+        accept(ROUND, decided + 2);
+        journal.close();
+        loseHeader(position);
+        assertThrows(StorageFault.class, this::open);
+
+        loseHeader(position);
+        open();
+        decided++;
+        mark();
+        final String before = state(decided + 1);
+        journal.close();
+        loseHeader(position);
+        open();
+        assertEquals(before, state(journal.firstSlotKept()));
+    }
+
+    @Test
+    void aTruncatedJournalWhoseFirstSegmentHasLostItsOnlyMarkIsRefused()
+    {
+        acceptInto(1);
+        final long position = journal.tailPosition() - HEADER_LENGTH;
+        truncateAndRestart();
+        acceptInto(2);
+        journal.close();
+        loseHeader(position);
+
+        assertThrows(StorageFault.class, this::open);
+    }
+
+    /** Destroys a header. A second call restores it. */
+    private void loseHeader(final long position)
+    {
+        final String file = String.format("%016x.segment", position - position % SEGMENT_LENGTH);
+        for (int i = 0; i < HEADER_LENGTH; i++)
+        {
+            storage.flip(file, (int)(position % SEGMENT_LENGTH) + i, 0x55);
+        }
     }
 
     /** Returns the position of the entry before the segment's first mark. */

@@ -35,7 +35,8 @@ public final class DiskTorture
     private SimJournal journal;
     private int vouched;
     private RecordWriter writer;
-    private boolean isLost;
+    /** The position of a record that was destroyed; 0 if there is none. */
+    private long lostPosition;
     private boolean isWiped;
     private boolean isOpen;
     private boolean isRecovered;
@@ -135,7 +136,7 @@ public final class DiskTorture
     {
         final int lives = random.between(3, 12);
         final int mostCalls = kind == Kind.LAZY ? 300 : 60;
-        for (int life = 0; life < lives && !(isLost || isWiped) || isOpen; life++)
+        for (int life = 0; life < lives && lostPosition == 0 && !isWiped || isOpen; life++)
         {
             try
             {
@@ -154,7 +155,7 @@ public final class DiskTorture
             }
             die();
         }
-        if (isLost || isWiped)
+        if (lostPosition != 0 || isWiped)
         {
             checkRefused();
         }
@@ -395,6 +396,11 @@ public final class DiskTorture
             storage.losePower((name, block) -> random.chance(kept), changes -> random.between(0, changes));
             isWiped = config.durability() == Durability.WRITTEN && mapped != null && !isClean;
             isPowerLostInUse = isInUse;
+            if (kind == Kind.SMALL)
+            {
+                // Other files may take the space that the holes have released.
+                room();
+            }
         }
         else if (random.chance(0.2) && !mayBeWiped())
         {
@@ -414,17 +420,17 @@ public final class DiskTorture
             // What a process had vouched for outlives it in memory. A last header that is not there nobody can miss.
             final boolean isHeader = random.chance(0.5);
             final int records = isHeader ? Math.min(vouched, ends.size() - 1) : vouched;
-            isLost = records > 0 && rot.strike(ends, memory, ends.getLong(records - 1), isHeader);
+            lostPosition = records > 0 ? rot.strike(ends, memory, ends.getLong(records - 1), isHeader) : 0;
             return;
         }
         if (random.chance(0.3) && vouched > 0 && isRecovered)
         {
             // The mark that the dead process has left knows how far it was durable.
             rot.loseFrom(ends, memory, vouched - 1);
-            isLost = true;
+            lostPosition = Long.MAX_VALUE;
             return;
         }
-        isLost = rot.strike(ends, memory, rot.durableMark(ends, memory, vouched), random.chance(0.5));
+        lostPosition = rot.strike(ends, memory, rot.durableMark(ends, memory, vouched), random.chance(0.5));
     }
 
     /** What lost its memory is refused, in this life and in each after it. */
@@ -433,12 +439,17 @@ public final class DiskTorture
         storage.capacity(Long.MAX_VALUE);
         try
         {
-            MappedJournal.open(storage, config, new Incarnation(1, 2));
+            mapped = MappedJournal.open(storage, config, new Incarnation(1, 2));
         }
         catch (final StorageFault refused)
         {
             return;
         }
-        throw new Violation("S6", "a journal that has lost acknowledged records opened, but should have been rejected");
+        // A truncated journal begins with a mark that replaces the records before it.
+        final int first = SimDisk.firstRecord(mapped, ends, memory);
+        final boolean isReplaced = mapped.firstPosition() > config.startPosition() &&
+            first < ends.size() && lostPosition < ends.getLong(first);
+        Violation.check(isReplaced && !isWiped, "S6",
+            "a journal that has lost acknowledged records opened, but should have been rejected");
     }
 }

@@ -26,6 +26,14 @@ final class LostHeaderMutants
         Mutant.of("An unreadable block with records is overwritten", RULE, "journal/UnusedBlocks.java",
             "return offset + HEADER_LENGTH <= block && ", "return offset > 0 || "));
 
+    static final List<Mutant> AFTER_TRUNCATION = List.of(
+        Mutant.of("A gap before the first mark of a truncated journal prevents the start", RULE, PROOF,
+            "head.gaps.putAll(open.gaps);", ""),
+        Mutant.of("A lost first mark may drop undecided slots", RULE, PROOF, "isDecided && slot >=", "slot >="),
+        Mutant.of("A truncated journal may begin in a later segment", RULE, PROOF, " < headLimit)", " > 0)"),
+        Mutant.of("A gap before the first mark hides the accepts after it", RULE, "journal/Replayer.java",
+            "isAfterGap = isBegun;", "isAfterGap = true;"));
+
     private LostHeaderMutants()
     {
     }

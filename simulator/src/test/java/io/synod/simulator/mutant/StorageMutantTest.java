@@ -7,6 +7,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
+import io.synod.scripts.LostHeaderTest;
 import io.synod.simulator.DiskTorture;
 import io.synod.simulator.WriteAheadTorture;
 
@@ -26,6 +27,7 @@ class StorageMutantTest
             MutantGroup.of(DiskTorture.class, StorageMutants.ALL, WORST_LIMIT).median(MEDIAN_LIMIT),
             MutantGroup.of(DiskTorture.Lazy.class, StorageMutants.LAZY, WORST_LIMIT).median(MEDIAN_LIMIT),
             MutantGroup.of(WriteAheadTorture.class, WriteAheadMutants.ALL, WORST_LIMIT).median(MEDIAN_LIMIT),
-            MutantGroup.of(DiskTorture.Small.class, WriteAheadMutants.GROWING, WORST_LIMIT).median(MEDIAN_LIMIT));
+            MutantGroup.of(DiskTorture.Small.class, WriteAheadMutants.GROWING, WORST_LIMIT).median(MEDIAN_LIMIT),
+            MutantGroup.of(LostHeaderTest.class, LostHeaderMutants.AFTER_TRUNCATION, 1));
     }
 }

@@ -66,6 +66,9 @@ final class WriteAheadMutants
         Mutant.of("Records that are written back are not synced", "startup", "journal/WriteBack.java",
             "            segment.force(from, limit);\n",
             ""),
+        Mutant.of("Records are written back into holes", "startup", "journal/WriteBack.java",
+            "Holes.fill(storage, segment, pieces.get(0).offset(), lengthWith(0, pieces));",
+            ""),
         Mutant.of("A dropped log's records are written into its successor", "startup",
             "journal/SegmentDescriptor.java",
             "incarnationOf(file).digest() == incarnationDigest &&",
@@ -85,7 +88,17 @@ final class WriteAheadMutants
             "if (growing == null && isForced)"),
         Mutant.of("The writer continues although the file could not grow", "growing", "journal/GrowingSegment.java",
             "            segments.wakeSyncer();\n            return false;",
-            "            return true;"));
+            "            return true;"),
+        Mutant.of("Startup leaves the holes after the tail", "growing", "journal/JournalDirectory.java",
+            "files.growing().refill(recovery.tailPosition());",
+            ""),
+        Mutant.of("Startup leaves the holes of a file that is no longer the last", "growing",
+            "journal/FirstSegment.java",
+            "if (SegmentDescriptor.beganShort(segment.buffer))",
+            "if (segment.length < 0)"),
+        Mutant.of("The writer uses holes that a full disk could not fill", "growing", "journal/GrowingSegment.java",
+            "            segments.filledLimit(tailPosition);\n",
+            ""));
 
     private WriteAheadMutants()
     {
