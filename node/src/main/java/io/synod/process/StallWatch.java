@@ -29,10 +29,8 @@ final class StallWatch
     private final DutyCycle cycle;
     private final MemberMetrics metrics;
     private final ProbeResponder probes;
-    private long steps;
-    private volatile long stepNs;
-    private long durablePosition;
-    private long durableNs;
+    private final StallTimer steps;
+    private final StallTimer syncs;
     private boolean isRaised;
 
     StallWatch(final DutyCycle cycle, final MemberMetrics metrics, final ProbeResponder probes, final long nowNs)
@@ -40,31 +38,23 @@ final class StallWatch
         this.cycle = cycle;
         this.metrics = metrics;
         this.probes = probes;
-        stepNs = nowNs;
-        durableNs = nowNs;
+        steps = new StallTimer(nowNs);
+        syncs = new StallTimer(nowNs);
     }
 
     /** Call this often, on a thread that never blocks on the disk. */
     void check(final long nowNs)
     {
-        final long stepsNow = cycle.steps();
-        if (stepsNow != steps)
-        {
-            steps = stepsNow;
-            stepNs = nowNs;
-        }
-        final long durableNow = metrics.get(Metric.DURABLE_POSITION);
-        if (durableNow != durablePosition || durableNow >= metrics.get(Metric.TAIL_POSITION))
-        {
-            durablePosition = durableNow;
-            durableNs = nowNs;
-        }
-        if (nowNs - stepNs >= LIMIT_NS && isWaitingForDisk(cycle.threadPath()))
+        final long durablePosition = metrics.get(Metric.DURABLE_POSITION);
+        steps.observe(cycle.steps(), false, nowNs);
+        syncs.observe(durablePosition, durablePosition >= metrics.get(Metric.TAIL_POSITION), nowNs);
+        final boolean isBlocked = steps.stalledNs(nowNs) >= LIMIT_NS;
+        if (isBlocked && isWaitingForDisk(cycle.threadPath()))
         {
             raise("a write to the journal is not returning");
             probes.readForDriver();
         }
-        else if (nowNs - stepNs < LIMIT_NS && nowNs - durableNs >= LIMIT_NS)
+        else if (!isBlocked && syncs.stalledNs(nowNs) >= LIMIT_NS)
         {
             raise("an fsync of the journal is not returning");
         }
@@ -73,7 +63,7 @@ final class StallWatch
             isRaised = false;
             metrics.alarms().clear(AlarmKind.DISK_STALLED);
         }
-        if (nowNs - stepNs >= LIMIT_NS && metrics.alarms().isRaised(AlarmKind.MACHINE_STUCK))
+        if (isBlocked && metrics.alarms().isRaised(AlarmKind.MACHINE_STUCK))
         {
             // A command that the state machine has declared short is blocking the replica thread.
             probes.readForDriver();
@@ -83,7 +73,7 @@ final class StallWatch
     /** How long the replica thread has been stalled. Any thread may call this. */
     long stalledNs()
     {
-        return Math.max(0, System.nanoTime() - stepNs - NodeObserver.INTERVAL_NS);
+        return Math.max(0, steps.stalledNs(System.nanoTime()) - NodeObserver.INTERVAL_NS);
     }
 
     private void raise(final String cause)
