@@ -232,6 +232,10 @@ public final class MemberPages implements AutoCloseable
         {
             return "member " + memberId + ": " + machineProblem;
         }
+        if (metrics.alarms().isRaised(AlarmKind.DIRECTORY_GONE))
+        {
+            return "the member has lost its data directory" + RISK;
+        }
         if (running.stalledNs() > STALLED_NS || metrics.alarms().isRaised(AlarmKind.DISK_STALLED))
         {
             return "the member is stalled";

@@ -117,6 +117,33 @@ final class MemberPagesTest
             .mapToDouble(line -> Double.parseDouble(line.substring(sample.length()))).findFirst().orElse(-1);
     }
 
+    @Test
+    void aMemberThatHasLostItsDirectoryIsNotReady() throws Exception
+    {
+        final Path home = directory.resolve("home");
+        try (SynodNode node = SynodNode.builder(0, TestCluster.membersOn(TestCluster.freePorts(1)), home)
+            .option("http", ANY_PORT).option("segmentLength", "4m").start())
+        {
+            awaitReadiness(node, "200 ");
+            Files.move(home, directory.resolve("moved"));
+            awaitReadiness(node, "503 the member has lost its data directory");
+            Files.move(directory.resolve("moved"), home);
+        }
+    }
+
+    private static void awaitReadiness(final SynodNode node, final String expected) throws Exception
+    {
+        final IdleStrategy idle = new SleepingMillisIdleStrategy(50);
+        final long deadlineNs = System.nanoTime() + TestCluster.DEADLINE_NS;
+        HttpResponse<String> response = get(node, "/readyz");
+        while (!(response.statusCode() + " " + response.body()).startsWith(expected))
+        {
+            assertTrue(System.nanoTime() - deadlineNs < 0, response.body());
+            idle.idle();
+            response = get(node, "/readyz");
+        }
+    }
+
     /** On a busy machine a member may stall at any time, and reports that instead of its readiness. */
     private static HttpResponse<String> readinessAfterStalls(final SynodNode node) throws Exception
     {
