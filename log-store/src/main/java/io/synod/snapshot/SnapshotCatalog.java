@@ -7,8 +7,10 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 import io.synod.snapshot.SnapshotStorage.SnapshotFile;
 
@@ -25,8 +27,8 @@ final class SnapshotCatalog
     private final Map<String, SnapshotDamage> damaged = new TreeMap<>();
     /** The snapshots in which {@link #readAll} has found attached files. */
     private final List<SnapshotInfo> foundWithFiles = new ArrayList<>();
+    private final Queue<SnapshotDamage> unreported = new ConcurrentLinkedQueue<>();
     private volatile List<SnapshotInfo> valid = List.of();
-    private volatile SnapshotDamage lastDamage;
     private volatile long addedLength;
 
     SnapshotCatalog(final FilePool pool)
@@ -49,6 +51,7 @@ final class SnapshotCatalog
                 catch (final SnapshotDamage damage)
                 {
                     damaged.put(name, damage);
+                    unreported.add(damage);
                 }
             }
         }
@@ -103,9 +106,9 @@ final class SnapshotCatalog
         return valid;
     }
 
-    SnapshotDamage lastDamage()
+    SnapshotDamage pollDamage()
     {
-        return lastDamage;
+        return unreported.poll();
     }
 
     /** Sorted by name. */
@@ -137,7 +140,7 @@ final class SnapshotCatalog
         {
             remove(damage.file());
             damaged.put(damage.file(), damage);
-            lastDamage = damage;
+            unreported.add(damage);
         }
         measure();
     }

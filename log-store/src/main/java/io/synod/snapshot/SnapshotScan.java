@@ -25,7 +25,7 @@ public final class SnapshotScan
     }
 
     /**
-     * Verifies every byte. Damage is not thrown, but shows in {@link SnapshotStore#lastDamage}.
+     * Verifies every byte. Damage is not thrown, but shows in {@link SnapshotStore#pollDamage}.
      *
      * @throws IOException if a file cannot be opened for a reason other than damage.
      */

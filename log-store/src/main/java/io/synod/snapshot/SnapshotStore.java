@@ -310,10 +310,10 @@ public final class SnapshotStore implements AutoCloseable
         }
     }
 
-    /** The damage that was last found in a listed snapshot; null if there was none. Does not block. */
-    public SnapshotDamage lastDamage()
+    /** Returns each damaged snapshot once, also those found at startup; null if there is no more. Does not block. */
+    public SnapshotDamage pollDamage()
     {
-        return catalog.lastDamage();
+        return catalog.pollDamage();
     }
 
     /**

@@ -350,7 +350,7 @@ class AttachedFilesTest
             default -> assertThrows(SnapshotDamage.class, () -> store.verify(info));
         }
         assertEquals(List.of(other), store.list());
-        assertTrue(store.lastDamage().reason().contains(file.getFileName().toString()));
+        assertTrue(store.pollDamage().reason().contains(file.getFileName().toString()));
 
         Files.delete(directory.resolve("b"));
         final SnapshotStore peer = open("peer");
@@ -427,7 +427,7 @@ class AttachedFilesTest
         }).scanFiles();
 
         assertEquals(List.of(), store.list());
-        assertTrue(store.lastDamage().reason().contains(damaged.getFileName().toString()));
+        assertTrue(store.pollDamage().reason().contains(damaged.getFileName().toString()));
     }
 
     @Test

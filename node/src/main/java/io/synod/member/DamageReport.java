@@ -32,6 +32,8 @@ final class DamageReport
     private final SnapshotStore store;
     private final RetentionManager retention;
     private final Runnable wakeReaders;
+    /** The entries that were damaged at startup. The acceptor tracks them, and not {@link #records}. */
+    private final int foundAtStartup;
     private long examinations;
     private boolean isNoCopy;
     private long foundRecords;
@@ -55,6 +57,7 @@ final class DamageReport
         this.wakeReaders = wakeReaders;
         records = member.journal.repairs();
         store = member.snapshots.store;
+        foundAtStartup = member.journal.faultyCount();
     }
 
     void work(final long nowNs)
@@ -84,23 +87,23 @@ final class DamageReport
 
     private boolean checkJournal(final long nowNs)
     {
-        if (foundRecords == records.found())
+        if (foundRecords == foundAtStartup + records.found())
         {
             return false;
         }
-        foundRecords = records.found();
-        onFound(Member.JOURNAL + '/' + records.lastFile(), nowNs);
+        foundRecords = foundAtStartup + records.found();
+        onFound(records.found() == 0 ? Member.JOURNAL : Member.JOURNAL + '/' + records.lastFile(), nowNs);
         return true;
     }
 
-    @SuppressWarnings("ReferenceEquality") // Each finding is a new object.
     private boolean checkSnapshots(final long nowNs)
     {
-        if (snapshotDamage == store.lastDamage())
+        final SnapshotDamage found = store.pollDamage();
+        if (found == null)
         {
             return false;
         }
-        snapshotDamage = store.lastDamage();
+        snapshotDamage = found;
         foundSnapshots++;
         isSnapshotDue = true;
         attempt++;
@@ -156,7 +159,7 @@ final class DamageReport
 
     private void publish(final long nowNs)
     {
-        final int entries = records.damagedCount();
+        final int entries = Math.max(records.damagedCount(), foundAtStartup == 0 ? 0 : member.journal.faultyCount());
         final String cause = causeOf(entries, records.lostFile(), nowNs);
         member.metrics.set(Metric.UNREPAIRED_DAMAGE,
             entries + (isSnapshotDue ? 1 : 0) + (entries == 0 && records.lostFile() != null ? 1 : 0));

@@ -64,6 +64,7 @@ class DamageTest
     private final List<SynodNode> nodes = new ArrayList<>();
     private final CountDownLatch mayApply = new CountDownLatch(1);
     private final List<String> applied = new CopyOnWriteArrayList<>();
+    private String members;
     private SynodClient client;
     private ClusterAdmin admin;
 
@@ -72,7 +73,7 @@ class DamageTest
 
     private void start(final int count, final BiFunction<Integer, NodeBuilder, NodeBuilder> options)
     {
-        final String members = TestCluster.membersOn(TestCluster.freePorts(count));
+        members = members == null ? TestCluster.membersOn(TestCluster.freePorts(count)) : members;
         // An election could store a command twice, and a test would then damage the copy that nobody reads.
         IntStream.range(0, count).forEach(id -> nodes.add(options.apply(id,
             Steady.of(SynodNode.builder(id, members, home(id))::option)
@@ -87,6 +88,7 @@ class DamageTest
         mayApply.countDown();
         CloseHelper.closeAll(admin, client);
         CloseHelper.closeAll(nodes);
+        nodes.clear();
     }
 
     private Path home(final int id)
@@ -329,6 +331,63 @@ class DamageTest
         awaitFinding("member 0 .*" + older.getName() + " was damaged on disk and has been repaired.*");
         assertMetric(0, "synod_snapshot_sequence 9");
         await("the damaged file is deleted", () -> !older.exists());
+    }
+
+    /** Cuts the snapshots of a stopped replica short, and returns them. */
+    private static List<File> cutSnapshots(final Path replica) throws IOException
+    {
+        final List<File> files =
+            List.of(replica.resolve("snapshots").toFile().listFiles((parent, name) -> name.endsWith(".snapshot")));
+        for (final File file : files)
+        {
+            try (RandomAccessFile out = new RandomAccessFile(file, "rw"))
+            {
+                out.setLength(out.length() / 2);
+            }
+        }
+        return files;
+    }
+
+    @Test
+    void snapshotsThatAreDamagedAtStartupAreReportedAndReplaced() throws Exception
+    {
+        start(1, (id, node) -> node.stateMachine(new Sum()).namedLogs());
+        final int logId =
+            client.logs().create("orders", LogOptions.defaults().withReplicas(1)).get(1, TimeUnit.MINUTES).id();
+        for (int i = 0; i < 2; i++)
+        {
+            append(client);
+            assertEquals(SnapshotOutcome.WRITTEN, admin.takeSnapshot(0, PATIENCE).orElseThrow().outcome());
+        }
+        append(client.log("orders"));
+        stop();
+        final List<File> damaged = cutSnapshots(home(0));
+        final Path named = home(0).resolve("logs/" + logId + "/snapshots").resolve(damaged.get(0).getName());
+        Files.copy(damaged.get(0).toPath(), named);
+
+        try (LoggedLines logged = new LoggedLines())
+        {
+            start(1, (id, node) -> node.stateMachine(new Sum()).namedLogs());
+            awaitFinding("member 0 .*damaged data.*snapshot was damaged on disk and has been repaired \\(2 found.*");
+            awaitFinding("log orders: damaged data, seen by member 0: .*snapshot.*");
+            assertMetric(0, "synod_damage_found_total 2");
+            await("the errors", () -> logged.count("has changed on disk since it was written") > 0);
+        }
+        await("the damaged files are deleted", () -> damaged.stream().noneMatch(File::exists));
+    }
+
+    @Test
+    void anEntryThatIsDamagedAtStartupIsReported() throws Exception
+    {
+        start(3, (id, node) -> node);
+        appendToMainLog();
+        stop();
+        damage(home(1));
+        start(3, (id, node) -> node);
+
+        awaitFinding("member 1 .*damaged data.*journal was damaged on disk and has been repaired.*");
+        assertMetric(1, "synod_damage_found_total 1");
+        assertEquals(TEXTS, read(nodes.get(1), 1));
     }
 
     @Test
