@@ -19,7 +19,7 @@
     Version 4 has the messages of version 3. It tells peers that the sender knows the catalog commands of 0.2.0.
     Version 5 adds Clock and StateSample.
     Version 6 adds NodeState, and firstSlotKept to Heartbeat.
-    Version 7 tells peers that the sender runs 1.1.0 or later.
+    Version 7 adds HistoryQuery, HistoryReport and OwnVote.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.synod.codecs.peer"
@@ -209,6 +209,28 @@
     <sbe:message name="HandOver" id="11" description="Asks a peer that has everything to campaign now">
         <field name="ballot" id="1" type="Ballot" description="The leader's: its member is the sender"/>
         <field name="flags" id="2" type="HandOverFlags" sinceVersion="3" description="Who chose the receiver"/>
+    </sbe:message>
+
+    <!-- Below: see docs/internals/protocol-history.md. -->
+
+    <sbe:message name="HistoryQuery" id="30" sinceVersion="7" description="Asks what the receiver knows of the sender's log">
+        <field name="nonce" id="1" type="int64" description="Any value"/>
+        <field name="decidedThrough" id="2" type="Slot" description="The sender has decided this slot; may be none"/>
+    </sbe:message>
+
+    <sbe:message name="HistoryReport" id="31" sinceVersion="7" description="The answer to HistoryQuery">
+        <field name="nonce" id="1" type="int64" description="Of the query"/>
+        <field name="promisedBallot" id="2" type="Ballot" description="The greatest that the receiver is known to have promised"/>
+        <field name="chainBallot" id="3" type="Ballot" description="The greatest at which it is known to have accepted"/>
+        <field name="acceptedThrough" id="4" type="Slot" description="The last slot that it acknowledged at that ballot"/>
+        <field name="slot" id="5" type="Slot" description="The lower of the query's slot and the sender's last decided one"/>
+        <field name="originBallot" id="6" type="Ballot" description="Of the sender's value of that slot; none if it cannot be read"/>
+        <field name="checksum" id="7" type="Checksum" description="Of that value"/>
+    </sbe:message>
+
+    <sbe:message name="OwnVote" id="32" sinceVersion="7" description="A leader's own chain is durable up to a slot">
+        <field name="ballot" id="1" type="Ballot" description="Of the chain: its member is the sender"/>
+        <field name="acceptedThrough" id="2" type="Slot" description="Inclusive"/>
     </sbe:message>
 
     <!-- Below: not of the protocol, but of the nodes around it. -->

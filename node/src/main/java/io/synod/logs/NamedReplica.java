@@ -43,6 +43,7 @@ import io.synod.member.storage.RevocableReader;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.ConfigException.Prospect;
+import io.synod.protocol.HistoryFault;
 import io.synod.protocol.Role;
 import io.synod.server.LogScope;
 import io.synod.spi.ReplicaHost;
@@ -548,10 +549,11 @@ public final class NamedReplica
         return fault.get();
     }
 
-    /** Whether the replica has failed to start because its files are corrupt or missing. */
+    /** Whether the replica has failed to start because its files are corrupt, missing or outdated. */
     public boolean isDamaged()
     {
-        return fault() instanceof StorageFault storage && storage.isDamage() && !takesPart();
+        return fault() instanceof StorageFault storage && storage.isDamage() && !takesPart() ||
+            fault() instanceof HistoryFault history && history.isOutdated();
     }
 
     /** Whether the replica has stopped because the log's membership no longer includes it. */

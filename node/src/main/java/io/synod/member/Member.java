@@ -46,6 +46,8 @@ import io.synod.member.membership.StartupPhase;
 import io.synod.member.metrics.MemberMetrics;
 import io.synod.member.metrics.Metric;
 import io.synod.member.peers.FeatureLevel;
+import io.synod.member.peers.NodeRecords;
+import io.synod.member.peers.RecordedJournal;
 import io.synod.member.storage.JournalEntries;
 import io.synod.member.storage.MemberSnapshots;
 import io.synod.member.storage.OpenFiles;
@@ -76,6 +78,7 @@ public final class Member implements AutoCloseable
 
     final MemberConfig config;
     final MappedJournal journal;
+    final RecordedJournal recorded;
     final MemberMetrics metrics;
     final MemberWiring wiring;
     final AeronResponseLinks links;
@@ -96,6 +99,10 @@ public final class Member implements AutoCloseable
         this.config = config;
         options = config.live();
         this.journal = journal;
+        final NodeRecords records = wiring.gate().records();
+        recorded = config.isNamed() ?
+            records.onOpened(config.identity().groupId(), journal.incarnation().digest(), journal.life()) :
+            records.mainJournal();
         this.metrics = metrics;
         this.wiring = wiring;
         waiters = new DecidedWaiters(() -> metrics.get(Metric.DECIDED_THROUGH));

@@ -62,7 +62,7 @@ final class GateWatch implements Runnable, AutoCloseable
     @Override
     public void close()
     {
-        if (records.hasUnsavedChanges())
+        if (records.isIncomplete())
         {
             writer.add(this::save);
         }

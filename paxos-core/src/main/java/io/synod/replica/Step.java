@@ -21,6 +21,12 @@ final class Step
         isRunning = true;
     }
 
+    /** Between inputs, whether one has ended with an exception. */
+    boolean hasFailed()
+    {
+        return isRunning;
+    }
+
     void end()
     {
         isRunning = false;

@@ -178,6 +178,17 @@ public final class DurabilityGate
         return deferredPosition > durablePosition;
     }
 
+    /** The ballot of the last acknowledgement that has become durable. */
+    public long acceptedBallot()
+    {
+        return acceptedBallot;
+    }
+
+    public long acceptedThrough()
+    {
+        return acceptedThrough;
+    }
+
     public long durablePosition()
     {
         return durablePosition;

@@ -48,6 +48,8 @@ final class SimCluster
     final SimRestores restores;
     /** Increases with each restore from a backup, so that clients can detect that the cluster was replaced. */
     long formation = 1;
+    /** Whether the members that start from now on run a {@link io.synod.replica.HistoryCheck}. */
+    boolean checksHistories = Boolean.getBoolean("synod.history");
 
     SimCluster(final SimOptions options, final MachineSource application, final Consumer<String> lines)
     {

@@ -3,6 +3,7 @@ package io.synod.simulator;
 
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 import org.agrona.DirectBuffer;
@@ -11,17 +12,21 @@ import io.synod.applier.MachineBridge;
 import io.synod.journal.StorageFault;
 import io.synod.logs.SleepingTask;
 import io.synod.memory.MemoryRecord;
+import io.synod.port.Inbox;
 import io.synod.port.Outbox;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Role;
 import io.synod.protocol.Slot;
 import io.synod.quorum.CurrentMembership;
+import io.synod.replica.HistoryCheck;
 import io.synod.replica.Replica;
 import io.synod.replica.ReplicaConfig;
 import io.synod.replica.ReplicaView;
+import io.synod.role.KnownVotes;
 import io.synod.simulator.check.MemberChecker;
 import io.synod.simulator.check.Violation;
 import io.synod.transport.ClockChannel;
+import io.synod.transport.HistoryChannel;
 import io.synod.transport.PeerAdapter;
 import io.synod.transport.PeerEncoder;
 import io.synod.transport.PeerIdentity;
@@ -56,9 +61,15 @@ final class SimMember extends SimPart
     private final SimNode node;
     final int logId;
     private final Consumer<SimMember> afterStep;
+    private final BooleanSupplier checksHistories;
     private SleepingTask task;
     private Replica replica;
     private PeerAdapter adapter;
+    /** Unlike the file {@code node}, this loses nothing in a crash. */
+    private final KnownVotes votes = new KnownVotes();
+    /** This and the channel are null unless {@link SimCluster#checksHistories}. */
+    private HistoryCheck history;
+    private HistoryChannel historyChannel;
     private int starts;
     private boolean isAlive;
     private boolean isDeadForGood;
@@ -81,6 +92,7 @@ final class SimMember extends SimPart
         node = cluster.nodes == null ? null : cluster.nodes.all.get(memberId);
         logId = cluster.logId;
         afterStep = cluster.afterStep;
+        checksHistories = () -> cluster.checksHistories;
         isDeadForGood = origin.isAbsent();
         this.checker = checker;
         this.clientSide = clientSide;
@@ -217,7 +229,7 @@ final class SimMember extends SimPart
             }
             clientSide.onStart(this, journal, identity);
             snapshots.start(replica, journal, clientSide.machineSnapshots(), identity, wire);
-            adapter = new PeerAdapter(identity, replica.inbox());
+            adapter = new PeerAdapter(identity, checksHistories.getAsBoolean() ? checked(identity) : replica.inbox());
             if (clocks != null)
             {
                 clocks.onStart(this, identity, adapter);
@@ -237,6 +249,14 @@ final class SimMember extends SimPart
         decidedBefore = replica.decidedThrough();
         checker.onStart(replica, disk.installedAtStart());
         startWorking();
+    }
+
+    private Inbox checked(final PeerIdentity identity)
+    {
+        historyChannel = new HistoryChannel(identity, wire, this::versionOf);
+        history = new HistoryCheck(replica, historyChannel, votes, origin.digest(),
+            starts == 1 && origin.backup() == null, (long)starts << Integer.SIZE);
+        return history.inbox();
     }
 
     private void startWorking()
@@ -278,7 +298,8 @@ final class SimMember extends SimPart
             try
             {
                 // The main log never sleeps.
-                return logId == 0 ? 0 : Math.min(replica.restNs(), Math.min(clientSide.restNs(), snapshots.restNs()));
+                return logId == 0 ? 0 : Math.min(history == null ? Replica.UNTIL_WOKEN : history.restNs(),
+                    Math.min(replica.restNs(), Math.min(clientSide.restNs(), snapshots.restNs())));
             }
             catch (final CrashNow died)
             {
@@ -357,7 +378,7 @@ final class SimMember extends SimPart
         final int served = clientSide.work(clock.localNs());
         final int kept = snapshots.work(clock.localNs());
         leaderWatch.check(replica, clock.localNs());
-        return workCount + served + kept;
+        return workCount + served + kept + (history == null ? 0 : history.work());
     }
 
     /** Makes this member perform a few reads. For nodes with several logs, where members do not read continuously. */
@@ -465,6 +486,10 @@ final class SimMember extends SimPart
         else if (MachineBridge.takes(templateId))
         {
             clientSide.onDigests(frame, length);
+        }
+        else if (history != null && HistoryChannel.takes(templateId))
+        {
+            historyChannel.onFrame(frame, 0, length, history);
         }
         else if (templateId == ClockChannel.TEMPLATE_ID)
         {

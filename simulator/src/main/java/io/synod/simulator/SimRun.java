@@ -78,6 +78,16 @@ public final class SimRun
         cluster.events.after(cluster.options.timing().leaderTimeoutNs(), () -> enlargeDisks(cluster));
     }
 
+    /** No journal goes back in a seed, so every {@link io.synod.protocol.HistoryFault} is a false alarm. */
+    static SimReport runWithHistoryChecks(final long seed)
+    {
+        return run(SimOptions.draw(seed), number -> true, null, cluster ->
+        {
+            cluster.checksHistories = true;
+            cluster.members.forEach(member -> member.crash(0));
+        });
+    }
+
     static SimReport runWithKeys(final long seed)
     {
         return run(SimOptions.draw(seed), number -> true, null, cluster -> cluster.network.useKeys());

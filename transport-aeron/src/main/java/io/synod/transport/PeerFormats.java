@@ -13,8 +13,11 @@ import io.synod.codecs.peer.GapDecoder;
 import io.synod.codecs.peer.HandOverDecoder;
 import io.synod.codecs.peer.HeartbeatDecoder;
 import io.synod.codecs.peer.HelloDecoder;
+import io.synod.codecs.peer.HistoryQueryDecoder;
+import io.synod.codecs.peer.HistoryReportDecoder;
 import io.synod.codecs.peer.NackDecoder;
 import io.synod.codecs.peer.NodeStateDecoder;
+import io.synod.codecs.peer.OwnVoteDecoder;
 import io.synod.codecs.peer.PrepareDecoder;
 import io.synod.codecs.peer.PromiseDecoder;
 import io.synod.codecs.peer.PulseDecoder;
@@ -64,6 +67,12 @@ final class PeerFormats
         .with(HandOverDecoder.TEMPLATE_ID, HandOverDecoder.BLOCK_LENGTH)
         .grownAt(HandOverDecoder.TEMPLATE_ID, HandOverDecoder.flagsSinceVersion(),
             HandOverDecoder.flagsEncodingOffset());
+
+    /** The messages for {@link HistoryChannel}. */
+    static final FrameFormat HISTORIES = format()
+        .with(HistoryQueryDecoder.TEMPLATE_ID, HistoryQueryDecoder.BLOCK_LENGTH)
+        .with(HistoryReportDecoder.TEMPLATE_ID, HistoryReportDecoder.BLOCK_LENGTH)
+        .with(OwnVoteDecoder.TEMPLATE_ID, OwnVoteDecoder.BLOCK_LENGTH);
 
     /** The messages for {@link HelloAdapter}. */
     static final FrameFormat HELLOS = format()

@@ -5,11 +5,15 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 import io.synod.clock.TimeDoubt;
 import io.synod.member.membership.ChecksummedText;
 import io.synod.member.membership.MembersFile;
 import io.synod.protocol.MemberSet;
+import io.synod.protocol.Votes;
 
 /**
  * The contents of the file {@code node}. It is a text file with hexadecimal numbers:
@@ -21,14 +25,18 @@ import io.synod.protocol.MemberSet;
  *   level 5 1c                            the level's floor, and the journal's life in which it was stored
  *   doubt 0 0 0                           see {@link TimeDoubt}
  *   witnesses 0                           the set of members that have seen a later mark
+ *   journal 0 0 0 7 5be1 3 0 ...          see {@link Journal}
  *   peer 1 03ee5d1f7a90b2c4 3b00c4e1aa 7  a peer's id, digest, latest mark and last version
  *   crc 5e1f09aa
  * </pre>
  *
  * Release 1.0.0 takes every line after the fifth for a peer, but ignores further numbers at the end of a line other
- * than {@code starts}. New information goes there, and is 0 where it is missing.
+ * than {@code starts}. New information goes there, and is 0 where it is missing. The lines of journals precede those of
+ * peers and begin with three zeros, which that release reads as "nothing is known of peer 0".
  */
-record NodeFile(long digest, StartHistory history, int level, int life, Doubt doubt, long witnesses, List<Peer> peers)
+record NodeFile(
+    long digest, StartHistory history, int level, int life, Doubt doubt, long witnesses, List<Journal> journals,
+    List<Peer> peers)
 {
     private static final String NAME = "node";
     private static final String HEAD = "synod-node 1";
@@ -43,20 +51,54 @@ record NodeFile(long digest, StartHistory history, int level, int life, Doubt do
     {
     }
 
+    /** See {@link RecordedJournal}. Its line has these numbers in this order, and five for each voter. */
+    record Journal(int logId, long digest, int life, int verdict, List<Voter> voters)
+    {
+        private static final int VOTERS_INDEX = 7;
+        private static final int VOTER_LENGTH = 5;
+
+        private static Journal of(final long[] line)
+        {
+            return new Journal((int)line[3], line[4], (int)line[5], (int)line[6],
+                IntStream.iterate(VOTERS_INDEX, at -> at + VOTER_LENGTH <= line.length, at -> at + VOTER_LENGTH)
+                .mapToObj(at -> new Voter(
+                (int)line[at], line[at + 1], new Votes.Bound(line[at + 2], line[at + 3], line[at + 4]))).toList());
+        }
+
+        private long[] numbers()
+        {
+            return LongStream.concat(LongStream.of(0, 0, 0, logId, digest, life, verdict),
+                voters.stream().flatMapToLong(voter -> LongStream.of(voter.id, voter.digest,
+                voter.votes.promisedBallot(), voter.votes.chainBallot(), voter.votes.acceptedThrough()))).toArray();
+        }
+    }
+
+    record Voter(int id, long digest, Votes.Bound votes)
+    {
+    }
+
     /** Returns empty contents if there is no file, or if it remains from another incarnation. Throws at damage. */
     static NodeFile read(final Path directory, final long digest)
     {
         final List<String> text = MembersFile.readLines(directory.resolve(NAME), HEAD, FIXED_LINES);
-        final List<long[]> lines = text == null ? List.of() : text.stream().map(NodeFile::numbersOf).toList();
+        final List<long[]> lines = text == null ? List.of() :
+            text.stream().limit(FIXED_LINES).map(NodeFile::numbersOf).toList();
         if (lines.isEmpty() || lines.get(0)[0] != digest)
         {
-            return new NodeFile(digest, StartHistory.EMPTY, 0, 0, new Doubt(0, 0, 0), MemberSet.EMPTY, List.of());
+            return new NodeFile(
+                digest, StartHistory.EMPTY, 0, 0, new Doubt(0, 0, 0), MemberSet.EMPTY, List.of(), List.of());
         }
         final long[] level = lines.get(2);
         final long[] doubt = lines.get(3);
         return new NodeFile(digest, new StartHistory(lines.get(1), lines.get(0)[1]), (int)level[0], (int)level[1],
-            new Doubt(doubt[0], doubt[1], doubt[2]), lines.get(4)[0], lines.stream().skip(FIXED_LINES)
+            new Doubt(doubt[0], doubt[1], doubt[2]), lines.get(4)[0],
+            linesNamed(text, "journal").map(Journal::of).toList(), linesNamed(text, "peer")
             .map(peer -> new Peer((int)peer[0], peer[1], peer[2], (int)optional(peer, 3))).toList());
+    }
+
+    private static Stream<long[]> linesNamed(final List<String> text, final String name)
+    {
+        return text.stream().filter(line -> line.startsWith(name + ' ')).map(NodeFile::numbersOf);
     }
 
     private static long optional(final long[] numbers, final int index)
@@ -78,6 +120,7 @@ record NodeFile(long digest, StartHistory history, int level, int life, Doubt do
         addLine(text, "level", level, life);
         addLine(text, "doubt", doubt.throughNs, doubt.endNs, doubt.lagNs);
         addLine(text, "witnesses", witnesses);
+        journals.forEach(journal -> addLine(text, "journal", journal.numbers()));
         peers.forEach(peer -> addLine(text, "peer", peer.id, peer.digest, peer.mark, peer.version));
         ChecksummedText.store(directory, NAME, text);
     }

@@ -4,9 +4,13 @@ package io.synod.member.peers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 import io.synod.clock.TimeDoubt;
@@ -20,7 +24,7 @@ import io.synod.transport.PeerIdentity;
  */
 public final class NodeRecords
 {
-    /** How often an active node advances its mark. A copy that is less than twice this old may go unnoticed. */
+    /** How often an active node advances its mark, and saves the votes in its logs. */
     static final long MARK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
 
     final long digest;
@@ -33,6 +37,7 @@ public final class NodeRecords
     private final AtomicLongArray peerDigests = new AtomicLongArray(PeerIdentity.DIGESTS_LENGTH);
     private final AtomicLongArray peerMarks = new AtomicLongArray(PeerIdentity.DIGESTS_LENGTH);
     private final AtomicIntegerArray peerVersions = new AtomicIntegerArray(PeerIdentity.DIGESTS_LENGTH);
+    private final Map<Integer, RecordedJournal> journals = new ConcurrentSkipListMap<>();
     /** Only marks that are durable may be announced. */
     private volatile NodeFile saved;
     private volatile long witnesses;
@@ -66,7 +71,56 @@ public final class NodeRecords
             saved.peers().forEach(peer -> recordVersion(peer.id(), peer.version()));
         }
         doubt.merge(saved.doubt().throughNs(), saved.doubt().endNs(), saved.doubt().lagNs());
-        save(nowNs);
+        // Release 1.0.0 records no journals, but its level's life is that of the main one.
+        restore(new NodeFile.Journal(RecordedJournal.MAIN_LOG, digest, saved.life(), 0, List.of()));
+        saved.journals().forEach(this::restore);
+        try
+        {
+            mainJournal().onOpened(life);
+        }
+        finally
+        {
+            save(nowNs);
+        }
+    }
+
+    private RecordedJournal restore(final NodeFile.Journal stored)
+    {
+        final RecordedJournal journal = new RecordedJournal(stored, directory, this::onUrgentChange);
+        journals.put(stored.logId(), journal);
+        return journal;
+    }
+
+    private void onUrgentChange()
+    {
+        hasChanges = true;
+        hasUrgentChanges = true;
+    }
+
+    public RecordedJournal mainJournal()
+    {
+        return journals.get(RecordedJournal.MAIN_LOG);
+    }
+
+    /** Records that a named log's journal was opened. Throws if it must not be used. Any thread may call this. */
+    public RecordedJournal onOpened(final int logId, final long journalDigest, final int journalLife)
+    {
+        final RecordedJournal known = journals.get(logId);
+        final RecordedJournal journal = known != null && known.digest == journalDigest ? known :
+            restore(new NodeFile.Journal(logId, journalDigest, 0, 0, List.of()));
+        journal.onOpened(journalLife);
+        return journal;
+    }
+
+    /** Forgets the named logs with these ids, whose directories are gone. Any thread may call this. */
+    public void forgetJournals(final IntPredicate isGone)
+    {
+        journals.keySet().removeIf(logId -> logId != RecordedJournal.MAIN_LOG && isGone.test(logId));
+    }
+
+    private List<NodeFile.Journal> storedJournals()
+    {
+        return journals.values().stream().map(RecordedJournal::toStored).toList();
     }
 
     public FeatureLevel level()
@@ -98,8 +152,7 @@ public final class NodeRecords
     void recordVersion(final int peer, final int version)
     {
         peerVersions.set(peer, version);
-        hasChanges = true;
-        hasUrgentChanges = true;
+        onUrgentChange();
     }
 
     /** Remembers a peer's mark, unless a later one of that incarnation is known. */
@@ -152,8 +205,13 @@ public final class NodeRecords
         }
     }
 
-    /** Whether the file lacks anything that this node knows. */
-    public boolean hasUnsavedChanges()
+    /** Whether the file lacks anything that this node knows. This examines every log, so it is meant for a shutdown. */
+    public boolean isIncomplete()
+    {
+        return hasUnsavedChanges() || !storedJournals().equals(saved.journals());
+    }
+
+    private boolean hasUnsavedChanges()
     {
         return hasChanges || level.floor() != saved.level() || doubt.throughNs() != saved.doubt().throughNs() ||
             doubt.endNs() != saved.doubt().endNs() || doubt.lagNs() != saved.doubt().lagNs();
@@ -179,7 +237,7 @@ public final class NodeRecords
         hasUrgentChanges = false;
         savedNs = nowNs;
         final NodeFile next = new NodeFile(digest, history, level.floor(), life,
-            new NodeFile.Doubt(doubt.throughNs(), doubt.endNs(), doubt.lagNs()), witnesses,
+            new NodeFile.Doubt(doubt.throughNs(), doubt.endNs(), doubt.lagNs()), witnesses, storedJournals(),
             IntStream.range(0, peerDigests.length()).filter(peer -> digestOf(peer) != 0)
             .mapToObj(peer -> new NodeFile.Peer(peer, digestOf(peer), markOf(peer), versionOf(peer))).toList());
         try

@@ -3,7 +3,7 @@
  * Decides which peers a node talks to, for all its logs. See {@code docs/internals/peer-gate.md}.
  *
  * <pre>
- *   PeerGate ---&gt; NodeRecords ---&gt; StartHistory, FeatureLevel, NodeFile
+ *   PeerGate ---&gt; NodeRecords ---&gt; StartHistory, FeatureLevel, RecordedJournal, NodeFile
  * </pre>
  *
  * May import: member.membership, clock, and the modules that this module depends on.

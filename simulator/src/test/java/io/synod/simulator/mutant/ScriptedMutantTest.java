@@ -11,12 +11,14 @@ import io.synod.scripts.BackfillTest;
 import io.synod.scripts.BulkPacerTest;
 import io.synod.scripts.ClusterClockTest;
 import io.synod.scripts.HeldCommandsTest;
+import io.synod.scripts.HistoryCheckTest;
 import io.synod.scripts.InstalledSnapshotTest;
 import io.synod.scripts.JournalReserveTest;
 import io.synod.scripts.LostHeaderTest;
 import io.synod.scripts.OverloadTest;
 import io.synod.scripts.PeerCursorScript;
 import io.synod.scripts.PeerGateTest;
+import io.synod.scripts.RecordedJournalTest;
 
 /** Breaks rules that unit tests check; see {@link TestScript}. */
 @Tag("once")
@@ -101,6 +103,8 @@ final class ScriptedMutantTest
     {
         return MutantSuite.of(getClass(),
             MutantGroup.of(PeerGateTest.class, GATES, 1), MutantGroup.of(BackfillTest.class, BACKFILLS, 1),
+            MutantGroup.of(HistoryCheckTest.class, HistoryMutants.OF_REPLICAS, 1),
+            MutantGroup.of(RecordedJournalTest.class, HistoryMutants.OF_RECORDS, 1),
             MutantGroup.of(LostHeaderTest.class, LostHeaderMutants.ALL, 1),
             MutantGroup.of(HeldCommandsTest.class, HOLDS, 1),
             MutantGroup.of(ClusterClockTest.class, ClockMutants.OF_DOUBTS, 1),

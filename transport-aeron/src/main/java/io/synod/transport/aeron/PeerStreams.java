@@ -8,6 +8,8 @@ import org.agrona.concurrent.NanoClock;
 
 import io.synod.codecs.peer.ClockDecoder;
 import io.synod.codecs.peer.HeartbeatDecoder;
+import io.synod.codecs.peer.HistoryQueryDecoder;
+import io.synod.codecs.peer.HistoryReportDecoder;
 import io.synod.codecs.peer.PulseDecoder;
 import io.synod.codecs.peer.StandingHeartbeatDecoder;
 import io.synod.transport.BulkPacer;
@@ -84,14 +86,15 @@ final class PeerStreams implements AutoCloseable
     /**
      * Whether a frame may overtake other frames. Heartbeats, pulses (one heartbeat for a whole node) and clock readings
      * may. During a {@link HeartbeatFlood}, the standing heartbeats of idle logs may not. Their delay does no harm,
-     * because pulses keep those logs alive.
+     * because pulses keep those logs alive. The same holds for the history check, for which heartbeats wait.
      */
     private boolean isUrgent(final int templateId)
     {
+        final boolean mayFlood = templateId == StandingHeartbeatDecoder.TEMPLATE_ID ||
+            templateId == HistoryQueryDecoder.TEMPLATE_ID || templateId == HistoryReportDecoder.TEMPLATE_ID;
         return templateId == HeartbeatDecoder.TEMPLATE_ID || templateId == PulseDecoder.TEMPLATE_ID ||
             templateId == ClockDecoder.TEMPLATE_ID ||
-            (templateId == StandingHeartbeatDecoder.TEMPLATE_ID &&
-            !flood.add(heartbeats.unsentBytes(), clock.nanoTime()));
+            (mayFlood && !flood.add(heartbeats.unsentBytes(), clock.nanoTime()));
     }
 
     /** Continues to open the streams if they are not connected. Cheap if they are. */
