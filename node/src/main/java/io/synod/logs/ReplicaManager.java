@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -123,6 +124,8 @@ public final class ReplicaManager
                 root, NamedConfig.journal(node.journal(), node.replica().limits(), LogPlan.CATALOG).segmentLength());
             threads.writeAhead = directories.openWriteAhead(node.journal().segmentLength(), threads.reserves);
             nodes().control().freeSpace = this::freeSpaceForFile;
+            final Set<Integer> present = Set.copyOf(directories.allIds());
+            context.gate().records().forgetJournals(id -> !present.contains(id));
             for (final int id : directories.ids())
             {
                 startStored(id);
@@ -313,6 +316,7 @@ public final class ReplicaManager
         try
         {
             removal.run();
+            context.gate().records().forgetJournals(logId -> logId == id);
             endDeletion(id).complete(null);
         }
         catch (final Throwable ex)
