@@ -19,7 +19,7 @@
     Version 4 has the messages of version 3. It tells peers that the sender knows the catalog commands of 0.2.0.
     Version 5 adds Clock and StateSample.
     Version 6 adds NodeState, and firstSlotKept to Heartbeat.
-    Version 7 adds HistoryQuery, HistoryReport and OwnVote.
+    Version 7 adds HistoryQuery, HistoryReport, OwnVote and Diverged.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.synod.codecs.peer"
@@ -231,6 +231,10 @@
     <sbe:message name="OwnVote" id="32" sinceVersion="7" description="A leader's own chain is durable up to a slot">
         <field name="ballot" id="1" type="Ballot" description="Of the chain: its member is the sender"/>
         <field name="acceptedThrough" id="2" type="Slot" description="Inclusive"/>
+    </sbe:message>
+
+    <sbe:message name="Diverged" id="33" sinceVersion="7" description="The sender has decided another value than the receiver">
+        <field name="slot" id="1" type="Slot" description="Of that value"/>
     </sbe:message>
 
     <!-- Below: not of the protocol, but of the nodes around it. -->

@@ -10,5 +10,7 @@ public interface HistoryInbox
 
     void onHistoryReport(int from, long nonce, Votes.Bound votes, long slot, long originBallot, int checksum);
 
+    void onDiverged(int from, long slot);
+
     void onOwnVote(int from, long ballot, long acceptedThrough);
 }

@@ -18,6 +18,9 @@ public interface HistoryOutbox
      */
     boolean sendHistoryReport(int to, long nonce, Votes.Bound votes, long slot, long originBallot, int checksum);
 
+    /** Tells a peer that this member has decided another value for a slot, so that the peer can report that too. */
+    boolean sendDiverged(int to, long slot);
+
     /** Tells a peer how far this member has durably accepted its own proposals, which no other message shows. */
     boolean sendOwnVote(int to, long ballot, long acceptedThrough);
 }

@@ -79,7 +79,7 @@ public final class HistoryCheck extends ReplicaPart implements HistoryInbox
         return inbox;
     }
 
-    /** The peers that the replica ignores because they have decided other values, from an earlier leader. */
+    /** The peers that the replica ignores because they have decided other values. */
     public long differing()
     {
         return differing & membership.peersOf(memberId);
@@ -204,6 +204,10 @@ public final class HistoryCheck extends ReplicaPart implements HistoryInbox
         if (ballot >= log.acceptor.promisedBallot() && membership.isVoter(from) &&
             differs(entry.slot(), entry.originBallot(), entry.checksum()))
         {
+            if (history.reaches(from))
+            {
+                history.sendDiverged(from, entry.slot());
+            }
             throw diverged(entry.slot(), "the leader, member " + from + ", has");
         }
     }
@@ -212,6 +216,13 @@ public final class HistoryCheck extends ReplicaPart implements HistoryInbox
     public void onOwnVote(final int from, final long ballot, final long acceptedThrough)
     {
         votesOf(from).onAccepted(ballot, acceptedThrough);
+    }
+
+    @Override
+    public void onDiverged(final int from, final long slot)
+    {
+        agreeing = MemberSet.without(agreeing, from);
+        differing = MemberSet.with(differing, from);
     }
 
     @Override
@@ -258,19 +269,25 @@ public final class HistoryCheck extends ReplicaPart implements HistoryInbox
         uncomparedSlot = isUncompared(from) ? Slot.NONE : uncomparedSlot;
     }
 
-    /** {@code isLater}: whether the peer's value is from a later leader, so that the cluster went on without it. */
+    /** {@code isLater}: whether the peer's value is from a later ballot than this member's. */
     private void onDifferent(final int from, final long slot, final boolean isLater)
     {
-        if (isLater || isUncompared(from))
+        history.sendDiverged(from, slot);
+        onDiverged(from, slot);
+        final boolean isLeftBehind = isLater && !isMajority(MemberSet.with(agreeing, memberId));
+        if (isLeftBehind || isUncompared(from))
         {
             throw diverged(slot, "member " + from + " has");
         }
-        agreeing = MemberSet.without(agreeing, from);
-        differing = MemberSet.with(differing, from);
-        if (2 * MemberSet.size(differing & membership.voters()) > MemberSet.size(membership.voters()))
+        if (isMajority(differing))
         {
             throw diverged(slot, "most voters have");
         }
+    }
+
+    private boolean isMajority(final long members)
+    {
+        return 2 * MemberSet.size(members & membership.voters()) > MemberSet.size(membership.voters());
     }
 
     private boolean differs(final long slot, final long originBallot, final int checksum)

@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 import io.synod.codecs.peer.AcceptDecoder;
+import io.synod.codecs.peer.DivergedDecoder;
 import io.synod.codecs.peer.FillDecoder;
 import io.synod.codecs.peer.HistoryReportDecoder;
 import io.synod.codecs.peer.ReAcceptDecoder;
@@ -271,6 +272,7 @@ public final class HistoryCheckTest
         assertEquals(List.of(decided, origin),
             List.of(node.replica.decidedThrough(), node.journal.at(decided).originBallot()));
         assertNull(nodes.node(1).fault);
+        assertEquals(MemberSet.of(0), nodes.node(1).check.differing());
     }
 
     @Test
@@ -316,8 +318,10 @@ public final class HistoryCheckTest
     void aReturningMemberWithValuesOfALaterBallotYieldsToTheMajority()
     {
         divergeWithoutMember0(decideAtAHighBallotWithoutMember1(), 9);
+        nodes.isLost = frame -> frame.to() == 0 && isReport(frame);
         final Node returned = nodes.restart(0, nodes.copy(0), new KnownVotes());
-        nodes.isLost = frame -> frame.from() == 0 && isReport(frame);
+        nodes.runMs(100);
+        nodes.isLost = frame -> false;
 
         assertMember0Diverged(returned, "most voters have another value");
     }
@@ -326,7 +330,8 @@ public final class HistoryCheckTest
     void aMemberThatWasOnlyPausedStopsAtTheNewLeadersReport()
     {
         divergeWithoutMember0(decideWithoutMember1(2), 9);
-        nodes.isLost = frame -> frame.to() == 0 && frame.templateId() == AcceptDecoder.TEMPLATE_ID;
+        nodes.isLost = frame -> frame.to() == 0 &&
+            (frame.templateId() == DivergedDecoder.TEMPLATE_ID || frame.templateId() == AcceptDecoder.TEMPLATE_ID);
         nodes.node(0).isRunning = true;
 
         assertMember0Diverged(nodes.node(0), "member 1 has another value in slot 6");
@@ -348,8 +353,11 @@ public final class HistoryCheckTest
     {
         divergeWithoutMember0(decideWithoutMember1(2), 9);
         nodes.isLost = frame -> frame.to() == 0 && isReport(frame);
+        nodes.stop(2);
         nodes.restart(0);
         final Node node = nodes.restart(1);
+        nodes.runMs(100);
+        nodes.restart(2);
         nodes.runMs(2000);
 
         assertNull(node.fault);

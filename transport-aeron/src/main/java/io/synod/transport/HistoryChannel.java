@@ -5,6 +5,8 @@ import java.util.function.IntUnaryOperator;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.codecs.peer.DivergedDecoder;
+import io.synod.codecs.peer.DivergedEncoder;
 import io.synod.codecs.peer.HistoryQueryDecoder;
 import io.synod.codecs.peer.HistoryQueryEncoder;
 import io.synod.codecs.peer.HistoryReportDecoder;
@@ -15,7 +17,7 @@ import io.synod.port.HistoryInbox;
 import io.synod.port.HistoryOutbox;
 import io.synod.protocol.Votes;
 
-/** Encodes and decodes the messages of {@link HistoryOutbox}. Allocates only for a report. Not thread-safe. */
+/** Encodes and decodes the messages of {@link HistoryOutbox}. Allocates only in rare ones. Not thread-safe. */
 public final class HistoryChannel extends CountedFrames implements HistoryOutbox
 {
     private static final int SINCE_VERSION = 7;
@@ -41,7 +43,7 @@ public final class HistoryChannel extends CountedFrames implements HistoryOutbox
     public static boolean takes(final int templateId)
     {
         return templateId == HistoryQueryDecoder.TEMPLATE_ID || templateId == HistoryReportDecoder.TEMPLATE_ID ||
-            templateId == OwnVoteDecoder.TEMPLATE_ID;
+            templateId == DivergedDecoder.TEMPLATE_ID || templateId == OwnVoteDecoder.TEMPLATE_ID;
     }
 
     @Override
@@ -76,6 +78,13 @@ public final class HistoryChannel extends CountedFrames implements HistoryOutbox
     }
 
     @Override
+    public boolean sendDiverged(final int to, final long slot)
+    {
+        final DivergedEncoder encoder = new DivergedEncoder().wrap(head.buffer, FrameHead.BLOCK).slot(slot);
+        return head.to(to).send(DivergedEncoder.TEMPLATE_ID, DivergedEncoder.BLOCK_LENGTH, encoder.limit());
+    }
+
+    @Override
     public boolean sendOwnVote(final int to, final long ballot, final long acceptedThrough)
     {
         voteEncoder.wrap(head.buffer, FrameHead.BLOCK).ballot(ballot).acceptedThrough(acceptedThrough);
@@ -94,6 +103,7 @@ public final class HistoryChannel extends CountedFrames implements HistoryOutbox
         {
             case HistoryQueryDecoder.TEMPLATE_ID -> onQuery(check.layout(), inbox);
             case HistoryReportDecoder.TEMPLATE_ID -> onReport(check.layout(), inbox);
+            case DivergedDecoder.TEMPLATE_ID -> onDiverged(check.layout(), inbox);
             default -> onOwnVote(check.layout(), inbox);
         });
     }
@@ -124,6 +134,18 @@ public final class HistoryChannel extends CountedFrames implements HistoryOutbox
         inbox.onHistoryReport(check.senderId(), report.nonce(),
             new Votes.Bound(report.promisedBallot(), report.chainBallot(), report.acceptedThrough()),
             report.slot(), report.originBallot(), (int)report.checksum());
+        return FrameError.NONE;
+    }
+
+    private FrameError onDiverged(final FrameLayout frame, final HistoryInbox inbox)
+    {
+        final long slot = new DivergedDecoder()
+            .wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version()).slot();
+        if (!FieldRules.isSlot(slot))
+        {
+            return FrameError.SLOT;
+        }
+        inbox.onDiverged(check.senderId(), slot);
         return FrameError.NONE;
     }
 

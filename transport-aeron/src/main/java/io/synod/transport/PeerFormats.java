@@ -6,6 +6,7 @@ import io.synod.codecs.peer.AcceptedDecoder;
 import io.synod.codecs.peer.AdmissionDecoder;
 import io.synod.codecs.peer.ApplicationDecoder;
 import io.synod.codecs.peer.ClockDecoder;
+import io.synod.codecs.peer.DivergedDecoder;
 import io.synod.codecs.peer.FetchDecoder;
 import io.synod.codecs.peer.FillDecoder;
 import io.synod.codecs.peer.FrameHeaderDecoder;
@@ -72,6 +73,7 @@ final class PeerFormats
     static final FrameFormat HISTORIES = format()
         .with(HistoryQueryDecoder.TEMPLATE_ID, HistoryQueryDecoder.BLOCK_LENGTH)
         .with(HistoryReportDecoder.TEMPLATE_ID, HistoryReportDecoder.BLOCK_LENGTH)
+        .with(DivergedDecoder.TEMPLATE_ID, DivergedDecoder.BLOCK_LENGTH)
         .with(OwnVoteDecoder.TEMPLATE_ID, OwnVoteDecoder.BLOCK_LENGTH);
 
     /** The messages for {@link HelloAdapter}. */

@@ -24,7 +24,7 @@ final class HistoryChannelTest implements HistoryInbox
 
     private enum Golden
     {
-        HISTORY_QUERY, HISTORY_REPORT, OWN_VOTE
+        HISTORY_QUERY, HISTORY_REPORT, OWN_VOTE, DIVERGED
     }
 
     private final List<Object> arrived = new ArrayList<>();
@@ -45,6 +45,12 @@ final class HistoryChannelTest implements HistoryInbox
     }
 
     @Override
+    public void onDiverged(final int from, final long slot)
+    {
+        arrived.add(List.of(from, slot));
+    }
+
+    @Override
     public void onOwnVote(final int from, final long ballot, final long acceptedThrough)
     {
         arrived.add(List.of(from, ballot, acceptedThrough));
@@ -56,9 +62,10 @@ final class HistoryChannelTest implements HistoryInbox
         GoldenFile.check(Golden.HISTORY_QUERY, deliver(out -> out.sendHistoryQuery(TO, -1, 7)));
         GoldenFile.check(Golden.HISTORY_REPORT, deliver(out -> out.sendHistoryReport(TO, -1, VOTES, 5, OTHER, -2)));
         GoldenFile.check(Golden.OWN_VOTE, deliver(out -> out.sendOwnVote(TO, OWN, 8)));
+        GoldenFile.check(Golden.DIVERGED, deliver(out -> out.sendDiverged(TO, 6)));
 
         assertEquals(List.of(List.of(Frames.SENDER, -1L, 7L), List.of(Frames.SENDER, -1L, VOTES, 5L, OTHER, -2),
-            List.of(Frames.SENDER, OWN, 8L)), arrived);
+            List.of(Frames.SENDER, OWN, 8L), List.of(Frames.SENDER, 6L)), arrived);
     }
 
     @Test
@@ -67,11 +74,12 @@ final class HistoryChannelTest implements HistoryInbox
         deliver(out -> out.sendHistoryQuery(TO, 1, -1));
         deliver(out -> out.sendHistoryReport(TO, 1, VOTES, -1, OTHER, 0));
         deliver(out -> out.sendHistoryReport(TO, 1, new Votes.Bound(-1, OTHER, 9), 5, OTHER, 0));
+        deliver(out -> out.sendDiverged(TO, 0));
         deliver(out -> out.sendOwnVote(TO, OWN, -1));
         deliver(out -> out.sendOwnVote(TO, OTHER, 8));
 
         assertEquals(List.of(), arrived);
-        assertEquals(List.of(3L, 1L, 1L), List.of(receiver.count(FrameError.SLOT), receiver.count(FrameError.BALLOT),
+        assertEquals(List.of(4L, 1L, 1L), List.of(receiver.count(FrameError.SLOT), receiver.count(FrameError.BALLOT),
             receiver.count(FrameError.BALLOT_OWNER)));
     }
 

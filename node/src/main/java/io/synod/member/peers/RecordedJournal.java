@@ -78,17 +78,17 @@ public final class RecordedJournal
         verdict = fault.isOutdated() ? OUTDATED : DIVERGED;
         onUrgentChange.run();
         final String outdated = "journal has gone back to an earlier state: " + fault.getMessage();
-        final String diverged = "journal has decided other commands than the cluster: " + fault.getMessage() +
-            ". A member has probably voted with an outdated journal. Keep ";
+        final String diverged = "journal has decided other commands than the cluster: " + fault.getMessage();
         if (logId != MAIN_LOG)
         {
             return fault.isOutdated() ? HistoryFault.outdated("its " + outdated) :
-                HistoryFault.diverged("its " + diverged + "the commands that only this replica has: stop the " +
-                "member, move logs/" + logId + " out of its data directory, and start it again");
+                HistoryFault.diverged("its " + diverged + ". It may have their only copy: stop the member, " +
+                "move logs/" + logId + " to a safe place, and start the member again");
         }
         return new ConfigException("dataDirectory: in " + directory + ", the " + (fault.isOutdated() ?
             outdated + ". It may have forgotten votes and acknowledged commands, so it must not take part again" :
-            diverged + "this directory, which may have the only copy of acknowledged commands") +
+            diverged + ". A member has probably voted with an outdated journal. Keep this directory, which may have " +
+            "the only copy of acknowledged commands") +
             ". Start the member with an empty directory, and run 'synod member replace'. If most members are " +
             "affected, see docs/operating/recovery.md");
     }
