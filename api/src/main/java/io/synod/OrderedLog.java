@@ -87,7 +87,7 @@ public interface OrderedLog extends AutoCloseable
     /**
      * Like {@link #subscribe(String, Start, CommandHandler)}, but skips the commands before a sequence even if the
      * name has a saved position. Use it to resume after a {@link LogTruncatedException}, with {@link
-     * LogTruncatedException#firstSequence}.
+     * #endSequence}, or with {@link LogTruncatedException#firstSequence}, which may be truncated too by then.
      *
      * @param name         1 to 64 printable ASCII characters, without spaces.
      * @param fromSequence the lowest sequence to start at, at least 1. The subscription waits if the log is shorter.
@@ -228,7 +228,7 @@ public interface OrderedLog extends AutoCloseable
     /**
      * Calls a handler for each command, on a dedicated thread. This is the recommended way to read the log:
      * <pre>{@code
-     * Listener listener = log.listen(Start.beginning(), Codec.utf8(), message -> System.out.println(message.value()));
+     * Listener listener = log.listen(Start.sequence(1), Codec.utf8(), message -> System.out.println(message.value()));
      * }</pre>
      * If the handler throws or a command cannot be decoded, the listener stops; see {@link Listener}.
      *
