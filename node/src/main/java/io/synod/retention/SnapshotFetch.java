@@ -42,6 +42,7 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
     private final long baseTimeoutNs;
     private final PieceRing.Handler pieces;
     private final DeletedCodeWait deletedCode;
+    private final BackfillReport backfill;
     private long seenNeededSlot = -1;
     private long seenOffset;
     private long movedNs;
@@ -79,6 +80,7 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
         wire = parts.wire();
         pieces = wire::sendSnapshotPiece;
         deletedCode = new DeletedCodeWait(machine);
+        backfill = new BackfillReport(parts);
         this.released = released;
         this.onWanted = onWanted;
         this.isLogKept = isLogKept;
@@ -155,8 +157,11 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
 
     private boolean tryInstall()
     {
-        return (isLogKept.getAsBoolean() || received.positions().capacity() > 0) && !mustSkipLog.getAsBoolean() ?
+        final boolean isInstalled =
+            (isLogKept.getAsBoolean() || received.positions().capacity() > 0) && !mustSkipLog.getAsBoolean() ?
             replica.snapshots().installAfterBackfill(received) : replica.snapshots().install(received);
+        backfill.work();
+        return isInstalled;
     }
 
     private int fetch(final long nowNs)

@@ -4,6 +4,7 @@ package io.synod.diagnosis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 import org.junit.jupiter.api.Test;
@@ -16,8 +17,10 @@ import io.synod.transport.aeron.Probe;
 import io.synod.transport.client.Alarm;
 import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.LogNote;
+import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.NamedLogsStatus;
+import io.synod.transport.client.SnapshotOutcome;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -334,6 +337,28 @@ final class DiagnosisTest
     private static List<String> found(final List<Symptom> symptoms)
     {
         return symptoms.stream().map(Symptom::found).toList();
+    }
+
+    @Test
+    void notesTheMemberThatAloneRetainsManyCommands()
+    {
+        assertEquals(Optional.empty(), RetainedCommands.note(healthy()), "no member reports its log");
+        assertEquals(Optional.empty(), RetainedCommands.note(retainingFrom(1, 50, 1)));
+        assertEquals(Optional.empty(), RetainedCommands.note(retainingFrom(11, 1, 50)));
+        assertEquals(Optional.empty(), RetainedCommands.note(retainingFrom(101, 101, 101)));
+        final String note = RetainedCommands.note(retainingFrom(60, 1, 50)).orElseThrow();
+        assertTrue(note.contains("only member 1 retains commands 1 to 49."), note);
+    }
+
+    private static List<Answer> retainingFrom(final long... firstSequences)
+    {
+        final List<Answer> answers = healthy();
+        for (int id = 0; id < answers.size(); id++)
+        {
+            answers.get(id).status().log =
+                new LogStatus(firstSequences[id], 0, 0, 0, 0, 0, 0, 0, 0, SnapshotOutcome.NONE);
+        }
+        return answers;
     }
 
     private static List<Answer> healthy()

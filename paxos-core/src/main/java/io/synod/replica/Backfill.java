@@ -15,39 +15,96 @@ import io.synod.session.LogState;
  */
 final class Backfill extends ReplicaPart
 {
-    /** For how many leader timeouts a peer that may retain more is waited for. */
+    /** For how many leader timeouts any unreachable peer is waited for. */
     private static final int ABSENT_TIMEOUTS = 10;
     /** After this many leader timeouts, an entry that a peer retains but does not send is taken to be damaged. */
     private static final int DAMAGED_TIMEOUTS = 200;
 
+    private final Removals removals;
     private long awaitedSlot;
     private boolean wasRetained;
     private long sinceNs;
+    /** When a voter that needs no backfill, and so can lead, was last reachable. */
+    private long completeNs;
+    private long awaitedPeers = MemberSet.EMPTY;
+    private BackfillGap gap;
 
     Backfill(final ReplicaPart replica)
     {
         super(replica);
+        removals = new Removals(replica);
     }
 
     /** Takes the next step, and returns whether the log now continues after the snapshot. */
     boolean work(final LogState snapshot)
     {
+        awaitedPeers = MemberSet.EMPTY;
         log.resumeBackfill();
         if (log.filledThrough() >= snapshot.slot())
         {
             log.endBackfill(snapshot);
             return true;
         }
+        if ((links.ahead(snapshot.slot() - 1, step.nowNs()) & membership.voters()) != MemberSet.EMPTY)
+        {
+            completeNs = step.nowNs();
+        }
         final long first = firstAvailable();
-        if (first > snapshot.slot())
+        if (first <= log.filledThrough() + 1)
         {
-            return log.install(snapshot);
+            return false;
         }
-        if (first > log.filledThrough() + 1)
+        final long lastSkipped = Math.min(first - 1, snapshot.slot());
+        final long unreachable = links.retaining(absent(), lastSkipped);
+        awaitedPeers = worthAwaiting(unreachable) & ~removals.find(snapshot);
+        if (awaitedPeers != MemberSet.EMPTY)
         {
-            log.skipThrough(snapshot, first - 1);
+            return false;
         }
-        return false;
+        final boolean isInstalling = first > snapshot.slot();
+        final boolean isSkipped = isInstalling ? log.install(snapshot) : log.skipThrough(snapshot, lastSkipped);
+        if (isSkipped && (wasRetained || unreachable != MemberSet.EMPTY))
+        {
+            gap = new BackfillGap(lastSkipped, unreachable, wasRetained);
+        }
+        return isSkipped && isInstalling;
+    }
+
+    /** The unreachable peers without which the last {@link #work} would have skipped entries. */
+    long awaitedPeers()
+    {
+        return awaitedPeers;
+    }
+
+    BackfillGap pollGap()
+    {
+        final BackfillGap last = gap;
+        gap = null;
+        return last;
+    }
+
+    private long absent()
+    {
+        return membership.get().members() & ~links.good(step.nowNs());
+    }
+
+    /**
+     * Selects the peers to wait for until they return or are removed. These have reported an earlier first slot than
+     * the others. After a restart, the entries that are already copied show that some peer did.
+     */
+    private long worthAwaiting(final long unreachable)
+    {
+        // A peer that is down keeps what the retention has meanwhile made the others delete.
+        final boolean isUnneeded = links.truncatedBefore() > log.filledThrough() + 1;
+        // Without a leader, nobody could remove the peer.
+        final boolean isLeaderless = step.nowNs() - completeNs >= ABSENT_TIMEOUTS * config.timing().leaderTimeoutNs();
+        if (isUnneeded || isLeaderless)
+        {
+            return MemberSet.EMPTY;
+        }
+        final boolean hasCopied = log.isBackfilling() && log.filledThrough() >= journal.firstSlotKept();
+        // The peer's removal may wait for a learner. Restarting the learner must then end its wait.
+        return hasCopied && membership.isVoter(memberId) ? unreachable : links.withKnownLog(unreachable);
     }
 
     /** Returns the next slot while it may still arrive, and otherwise the slot with which to continue. */
@@ -72,8 +129,7 @@ final class Backfill extends ReplicaPart
         {
             return timeouts >= DAMAGED_TIMEOUTS ? next + 1 : next;
         }
-        final boolean hasAskedAll =
-            sources != MemberSet.EMPTY && (membership.get().members() & ~links.good(nowNs)) == MemberSet.EMPTY;
+        final boolean hasAskedAll = sources != MemberSet.EMPTY && absent() == MemberSet.EMPTY;
         return hasAskedAll || timeouts >= ABSENT_TIMEOUTS ? first : next;
     }
 }

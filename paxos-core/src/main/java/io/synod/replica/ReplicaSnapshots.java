@@ -2,6 +2,7 @@
 package io.synod.replica;
 
 import io.synod.annotation.Internal;
+import io.synod.protocol.MemberSet;
 import io.synod.protocol.Role;
 import io.synod.protocol.Slot;
 import io.synod.session.LogState;
@@ -13,6 +14,8 @@ public final class ReplicaSnapshots extends ReplicaPart
     private final MemberRole memberRole;
     private final Leader leader;
     private final Backfill backfill;
+    /** The slot of the last snapshot that was passed to {@link #installAfterBackfill}. */
+    private long backfilledSlot;
 
     ReplicaSnapshots(final ReplicaPart replica, final MemberRole memberRole, final Leader leader)
     {
@@ -65,9 +68,22 @@ public final class ReplicaSnapshots extends ReplicaPart
     public boolean installAfterBackfill(final LogState snapshot)
     {
         leader.beginInput();
+        backfilledSlot = snapshot.slot();
         final boolean isInstalled = isWanted(snapshot) && backfill.work(snapshot);
         step.end();
         return isInstalled;
+    }
+
+    /** The unreachable peers for whose older entries {@link #installAfterBackfill} last waited; a set of ids. */
+    public long awaitedPeers()
+    {
+        return log.decidedThrough() < backfilledSlot ? backfill.awaitedPeers() : MemberSet.EMPTY;
+    }
+
+    /** Returns once what {@link #installAfterBackfill} has given up although a peer may retain it; otherwise null. */
+    public BackfillGap pollGap()
+    {
+        return backfill.pollGap();
     }
 
     private boolean isWanted(final LogState snapshot)

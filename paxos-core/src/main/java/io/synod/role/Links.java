@@ -38,6 +38,7 @@ public final class Links
     private final long[] answeredRounds = new long[LIMIT];
     private final long[] decisionDelayNs = new long[LIMIT];
     private final int[] priorities = new int[LIMIT];
+    private long truncatedBefore;
     private long leaderAlive;
     private long pauseDiscounted;
     private long quorumConnected;
@@ -63,6 +64,10 @@ public final class Links
         chainBallots[from] = heartbeat.chainBallot();
         acceptedThroughs[from] = heartbeat.acceptedThrough();
         decidedThroughs[from] = heartbeat.decidedThrough();
+        if (firstSlotsKept[from] != Slot.NONE && heartbeat.firstSlotKept() > firstSlotsKept[from])
+        {
+            truncatedBefore = Math.max(truncatedBefore, heartbeat.firstSlotKept());
+        }
         firstSlotsKept[from] = heartbeat.firstSlotKept();
         readRounds[from] = heartbeat.readRound();
         answeredRounds[from] = heartbeat.answeredRound();
@@ -305,6 +310,24 @@ public final class Links
             first = firstSlotsKept[peer] == Slot.NONE ? first : Math.min(first, firstSlotsKept[peer]);
         }
         return first;
+    }
+
+    /** The highest slot before which a peer was seen to truncate its log; {@link Slot#NONE} if none was. */
+    public long truncatedBefore()
+    {
+        return truncatedBefore;
+    }
+
+    /** Those of these peers that have reported their first slot, and had decided entries when they were last heard. */
+    public long withKnownLog(final long peers)
+    {
+        long known = MemberSet.EMPTY;
+        for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
+        {
+            final boolean isKnown = firstSlotsKept[peer] != Slot.NONE && decidedThroughs[peer] != Slot.NONE;
+            known = isKnown ? MemberSet.with(known, peer) : known;
+        }
+        return known;
     }
 
     /** Returns these peers without those that are known to have truncated a slot. */

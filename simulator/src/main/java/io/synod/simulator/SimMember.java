@@ -15,6 +15,7 @@ import io.synod.memory.MemoryRecord;
 import io.synod.port.Inbox;
 import io.synod.port.Outbox;
 import io.synod.protocol.Ballot;
+import io.synod.protocol.MemberSet;
 import io.synod.protocol.Role;
 import io.synod.protocol.Slot;
 import io.synod.quorum.CurrentMembership;
@@ -376,6 +377,11 @@ final class SimMember extends SimPart
             checker.read(replica);
         }
         final int served = clientSide.work(clock.localNs());
+        if (replica.snapshots().awaitedPeers() != MemberSet.EMPTY)
+        {
+            // A peer may stay down for good, and no operator removes it. Give its older commands up, as a removal does.
+            replica.snapshots().install(snapshots.newestThrough(Long.MAX_VALUE));
+        }
         final int kept = snapshots.work(clock.localNs());
         leaderWatch.check(replica, clock.localNs());
         return workCount + served + kept + (history == null ? 0 : history.work());

@@ -4,13 +4,19 @@ package io.synod.scripts;
 import java.io.IOException;
 import java.util.List;
 
+import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.Test;
 
 import io.synod.memory.MemoryJournal;
 import io.synod.protocol.Ballot;
+import io.synod.protocol.Entry;
+import io.synod.protocol.EntryChecksum;
+import io.synod.protocol.EntryKind;
 import io.synod.protocol.Heartbeat;
+import io.synod.protocol.MembershipDescriptor;
 import io.synod.quorum.Membership;
 import io.synod.quorum.Quorum;
+import io.synod.replica.BackfillGap;
 import io.synod.replica.Replica;
 import io.synod.replica.ReplicaConfig;
 import io.synod.session.LogState;
@@ -20,6 +26,7 @@ import io.synod.testkit.RecordingOutbox;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A member that has received a snapshot at slot 10, while its peers retain earlier entries. */
@@ -34,6 +41,8 @@ public final class BackfillTest
     private final MemoryJournal journal = new MemoryJournal();
     private Replica replica = new Replica(config, journal, new RecordingOutbox());
     private long nowNs;
+    /** The last slot that the peers have decided. */
+    private long decidedThrough = 12;
 
     /** Runs these tests against a mutant. */
     public static TestScript.Result run(final long seed) throws IOException, ReflectiveOperationException
@@ -41,7 +50,7 @@ public final class BackfillTest
         return TestScript.run(BackfillTest.class);
     }
 
-    /** Runs for some leader timeouts. Each peer has decided slot 12, and retains from a slot on; -1 if it is down. */
+    /** Runs for some leader timeouts. Each peer retains from a slot on; -1 if it is down. */
     private boolean run(final int timeouts, final long firstOf0, final long firstOf2)
     {
         for (int step = 0; step <= 4 * timeouts; step++)
@@ -64,7 +73,7 @@ public final class BackfillTest
         if (firstSlotKept >= 0)
         {
             replica.inbox().onHeartbeat(peer, new Heartbeat().links(BALLOT, BALLOT, -1L, true, true)
-                .log(BALLOT, 12, 12).firstSlotKept(firstSlotKept));
+                .log(BALLOT, decidedThrough, decidedThrough).firstSlotKept(firstSlotKept));
         }
     }
 
@@ -117,12 +126,112 @@ public final class BackfillTest
     }
 
     @Test
-    void itWaitsBrieflyForAPeerThatMayRetainMore()
+    void itWaitsBrieflyForAPeerThatItHasNeverHeardAndReportsTheGap()
     {
         assertFalse(run(5, 7, -1));
         assertLog(1, 0);
         assertFalse(run(6, 7, -1));
         assertLog(7, 0);
+        assertEquals(new BackfillGap(6, 0b100, false), replica.snapshots().pollGap());
+        assertNull(replica.snapshots().pollGap());
+    }
+
+    /** Member 2, which alone retains slots 4 to 6, sends slot 4 and goes down. */
+    private void loseThePeerThatRetainsMore()
+    {
+        assertFalse(run(0, 7, 4));
+        fill(4, 4);
+        assertFalse(run(300, 7, -1));
+        assertLog(4, 0);
+        assertEquals(0b100, replica.snapshots().awaitedPeers());
+    }
+
+    @Test
+    void itWaitsForThePeerThatRetainsMoreUntilItReturns()
+    {
+        loseThePeerThatRetainsMore();
+        assertFalse(run(0, 7, 4));
+        fill(5, 10);
+        assertTrue(run(0, 7, 4));
+        assertLog(4, 10);
+        assertEquals(0, replica.snapshots().awaitedPeers());
+        assertNull(replica.snapshots().pollGap());
+    }
+
+    @Test
+    void itWaitsForThatPeerBeforeItHasCopiedAnything()
+    {
+        assertFalse(run(0, 7, 4));
+        assertFalse(run(300, 7, -1));
+        assertLog(4, 0);
+    }
+
+    @Test
+    void itKeepsWaitingAfterARestart()
+    {
+        loseThePeerThatRetainsMore();
+        replica = new Replica(config, journal, new RecordingOutbox());
+        assertFalse(run(300, 7, -1));
+        assertLog(4, 0);
+    }
+
+    @Test
+    void itStopsWaitingWhenThatPeerIsRemoved()
+    {
+        loseThePeerThatRetainsMore();
+        accept(membership(13, 2, 0b1111));
+        assertFalse(run(1, 7, -1));
+        assertLog(4, 0);
+        accept(membership(14, 3, 0b1011));
+        assertFalse(run(1, 7, -1));
+        assertLog(7, 0);
+        assertEquals(new BackfillGap(6, 0b100, false), replica.snapshots().pollGap());
+    }
+
+    @Test
+    void itStopsWaitingAfterAMembershipChangeThatItHasMissed()
+    {
+        loseThePeerThatRetainsMore();
+        accept(Entries.noOp(13, BALLOT).epoch(2));
+        assertFalse(run(1, 7, -1));
+        assertLog(7, 0);
+    }
+
+    /** Passes an entry of the leader's stream, which starts at slot 13. */
+    private void accept(final Entry entry)
+    {
+        replica.inbox().onAccept(0, BALLOT, 13, 0, 12, entry.checksum(new EntryChecksum().compute(entry)));
+    }
+
+    private static Entry membership(final long slot, final int epoch, final long voters)
+    {
+        final ExpandableArrayBuffer body = new ExpandableArrayBuffer();
+        final int quorum = Long.bitCount(voters) / 2 + 1;
+        int length = MembershipDescriptor.putHeader(body, 0, epoch, quorum, quorum, voters, 0);
+        for (int i = 0; i < Long.bitCount(voters); i++)
+        {
+            length += MembershipDescriptor.putMember(body, length, 1, "");
+        }
+        return Entries.noOp(slot, BALLOT).kind(EntryKind.MEMBERSHIP).epoch(epoch - 1).body(body, 0, length);
+    }
+
+    @Test
+    void itStopsWaitingWhenTheRetentionDeletesThoseSlots()
+    {
+        loseThePeerThatRetainsMore();
+        assertFalse(run(0, 8, -1));
+        assertLog(8, 0);
+        assertEquals(new BackfillGap(7, 0b100, false), replica.snapshots().pollGap());
+    }
+
+    @Test
+    void itStopsWaitingIfNoOtherMemberCanLead()
+    {
+        loseThePeerThatRetainsMore();
+        decidedThrough = 9;
+        assertFalse(run(11, 7, -1));
+        assertLog(7, 0);
+        assertEquals(new BackfillGap(6, 0b100, false), replica.snapshots().pollGap());
     }
 
     @Test
@@ -150,6 +259,15 @@ public final class BackfillTest
         assertFalse(run(0, 4, 4));
         assertFalse(run(201, 4, 4));
         assertLog(5, 0);
+        assertEquals(new BackfillGap(4, 0, true), replica.snapshots().pollGap());
+    }
+
+    @Test
+    void itDoesNotSkipAnEntryThatAnUnreachablePeerRetains()
+    {
+        assertFalse(run(0, 4, 4));
+        assertFalse(run(300, 4, -1));
+        assertLog(4, 0);
     }
 
     @Test

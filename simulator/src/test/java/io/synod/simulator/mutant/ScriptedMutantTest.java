@@ -65,8 +65,8 @@ final class ScriptedMutantTest
     private static final String RETAINED = "protocol-truncation.md, backfill";
 
     private static final List<Mutant> BACKFILLS = List.of(
-        Mutant.of("A snapshot replaces entries that a peer retains", RETAINED, BACKFILL, "if (first > snapshot.slot())",
-            "if (true)"),
+        Mutant.of("A snapshot replaces entries that a peer retains", RETAINED, BACKFILL,
+            "final long first = firstAvailable();", "final long first = Long.MAX_VALUE;"),
         Mutant.of("A peer that is down is not waited for", RETAINED, BACKFILL,
             "hasAskedAll || timeouts >= ABSENT_TIMEOUTS ? first : next", "first"),
         Mutant.of("A member that is cut off gives its entries up", RETAINED, BACKFILL, " || isIsolated ||", " ||"),

@@ -20,6 +20,7 @@ import io.synod.diagnosis.Diagnosis;
 import io.synod.diagnosis.LinkFormat;
 import io.synod.diagnosis.NamedLogsView;
 import io.synod.diagnosis.Probes;
+import io.synod.diagnosis.RetainedCommands;
 import io.synod.diagnosis.StatusFormat;
 import io.synod.diagnosis.Symptom;
 import io.synod.diagnosis.VersionDiagnosis;
@@ -101,6 +102,7 @@ public final class DoctorCommand extends ClientCommand
             Probes.ask(current.clusterName(), KeyFile.readIfNamed(current.transport().keys()), now, timeoutNs), "");
         final int exitCode = report(before, now, diagnosis, current, out);
         new VersionDiagnosis(now).notes().forEach(note -> out.println("note: " + note));
+        RetainedCommands.note(now).ifPresent(note -> out.println("note: " + note));
         now.stream().filter(answer -> answer.status() != null && answer.status().undeclaredReaders > 0)
             .forEach(answer -> out.println("note: member " + answer.address().memberId() + " serves " +
             answer.status().undeclaredReaders + " readers of release 0.3.0 or older, which its log names. Those " +
