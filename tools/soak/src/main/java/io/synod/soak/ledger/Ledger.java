@@ -5,12 +5,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -29,7 +27,6 @@ public final class Ledger
 
     private final Map<String, Map<String, Entry>> streams = new TreeMap<>();
     private final Map<String, Receipts> consumers = new TreeMap<>();
-    private final Set<String> resendingLogs = new HashSet<>();
     private final Violations violations = new Violations();
     private final Losses losses = new Losses(violations);
     /** The first is the startup, during which clients may fail to connect. */
@@ -51,7 +48,7 @@ public final class Ledger
     /** Registers logs whose writer is a Kafka producer, which resends to a restored log what was in flight. */
     public synchronized void expectResends(final String logs)
     {
-        resendingLogs.add(logs);
+        losses.expectResends(logs);
     }
 
     /** Notes that a writer is about to send a record with a new id to a log. */
@@ -250,8 +247,7 @@ public final class Ledger
     private long allowedCopies(final String stream, final String id)
     {
         final Entry entry = entriesOf(stream).get(id);
-        return entry != null && resendingLogs.stream().anyMatch(logs -> Loss.includes(logs, entry.log)) ?
-            1 + losses.interruptions(entry) : 1;
+        return entry == null ? 1 : 1 + losses.resends(entry);
     }
 
     /** Returns when the last value of each key was sent, and checks that the values are in that order. */

@@ -67,10 +67,10 @@ public record Loss(List<String> logs, long keptNs, long goneNs, long fromNs, lon
             entry.foundNs <= untilNs && (isDrop() || entry.confirmedNs <= untilNs);
     }
 
-    /** Whether an audit that began at the given time must lack the record. */
-    boolean mustRemove(final Entry entry, final long auditNs)
+    /** Whether an audit that began at {@code auditNs} must lack a record that is not sent after {@code finalNs}. */
+    boolean mustRemove(final Entry entry, final long finalNs, final long auditNs)
     {
-        return affects(entry.log) && auditNs > untilNs && entry.sentNs > goneNs && entry.confirmedNs < fromNs;
+        return affects(entry.log) && auditNs > untilNs && entry.sentNs > goneNs && finalNs < fromNs;
     }
 
     /** Whether the surviving log may have the record although its writer is still waiting for the acknowledgement. */

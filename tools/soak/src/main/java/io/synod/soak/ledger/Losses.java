@@ -3,8 +3,10 @@ package io.synod.soak.ledger;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** The announced losses, and the rules by which they explain what an audit finds. */
 final class Losses
@@ -12,11 +14,17 @@ final class Losses
     private final List<Loss> all = new ArrayList<>();
     /** When the log of each drop was there again. */
     private final Map<Loss, Long> repairedNs = new HashMap<>();
+    private final Set<String> resendingLogs = new HashSet<>();
     private final Violations violations;
 
     Losses(final Violations violations)
     {
         this.violations = violations;
+    }
+
+    void expectResends(final String logs)
+    {
+        resendingLogs.add(logs);
     }
 
     void add(final Loss loss)
@@ -34,10 +42,25 @@ final class Losses
         return all.stream().filter(loss -> loss.untilNs() >= timeNs).toList();
     }
 
-    /** How many restores and recoveries found the record in flight. */
-    long interruptions(final Entry entry)
+    /** How many restores and recoveries found the record in flight, and let its writer send it again. */
+    long resends(final Entry entry)
     {
-        return all.stream().filter(loss -> loss.interrupts(entry)).mapToLong(Loss::untilNs).distinct().count();
+        return !isResent(entry) ? 0 :
+            all.stream().filter(loss -> loss.interrupts(entry)).mapToLong(Loss::untilNs).distinct().count();
+    }
+
+    private boolean isResent(final Entry entry)
+    {
+        return resendingLogs.stream().anyMatch(logs -> Loss.includes(logs, entry.log));
+    }
+
+    /**
+     * From this time on, the record cannot reach a restored log through its writer. A Kafka producer resends it until
+     * it is acknowledged, even if a consumer has already received it.
+     */
+    private long finalNs(final Entry entry)
+    {
+        return isResent(entry) ? Math.min(entry.acknowledgedNs, entry.settledNs) : entry.confirmedNs;
     }
 
     void onFound(final String stream, final Entry entry, final long startNs)
@@ -47,7 +70,7 @@ final class Losses
         {
             violations.add(stream + " has records that were gone before", entry);
         }
-        else if (all.stream().anyMatch(loss -> loss.mustRemove(entry, startNs)))
+        else if (all.stream().anyMatch(loss -> loss.mustRemove(entry, finalNs(entry), startNs)))
         {
             violations.add(stream + " has records that a command must have removed", entry);
         }
@@ -83,8 +106,8 @@ final class Losses
                 violations.add("a transaction is restored in part", lost.transaction);
             }
             if (!lost.log.endsWith("/") && logs.get(lost.log).stream().anyMatch(kept ->
-                kept.sentNs > lost.confirmedNs && kept.confirmedNs < lost.rolledBackNs &&
-                kept.foundNs > lost.rolledBackNs))
+                kept.sentNs > lost.confirmedNs && kept.foundNs > lost.rolledBackNs &&
+                finalNs(kept) < lost.rolledBackNs))
             {
                 violations.add("a restored log lacks a record, but has a later one", lost);
             }

@@ -2,6 +2,7 @@
 package io.synod.soak.ledger;
 
 import java.util.List;
+import java.util.Set;
 
 import org.junit.jupiter.api.Test;
 
@@ -445,6 +446,49 @@ class LedgerTest
         ledger.announce(Loss.rollback(Loss.ALL_LOGS, 4, 5, 7));
         audit("orders", 10, "a", "a", "inFlight", "inFlight", "b", "b", "b", "c", "c", "d", "d");
         assertViolations("orders has duplicates: a (2 times), b (3 times), c (2 times), d (2 times)");
+    }
+
+    /** After a backup, b is delivered but not acknowledged before the cut, and its writer sends it again. */
+    private void deliverBeforeARestoreAndAcknowledgeAfterIt()
+    {
+        startBilling();
+        write("lost", "orders/0", 12, 13);
+        ledger.onSent("orders", "b", "orders/0", 14);
+        deliver("b", 15);
+        ledger.announce(Loss.rollback(Loss.ALL_LOGS, 10, 11, 20));
+        ledger.onAcknowledged("orders", "b", 21);
+        audit("orders", 30, "a", "b");
+    }
+
+    @Test
+    void aKafkaRecordThatWasDeliveredButNotAcknowledgedMayBeResentToARestoredLog()
+    {
+        ledger.expectResends("orders/");
+        deliverBeforeARestoreAndAcknowledgeAfterIt();
+        assertViolations();
+    }
+
+    @Test
+    void noOtherWriterResendsToARestoredLog()
+    {
+        deliverBeforeARestoreAndAcknowledgeAfterIt();
+        assertEquals(Set.of("orders has records that a command must have removed: b (orders/0)",
+            "a restored log lacks a record, but has a later one: lost (orders/0)"),
+            Set.copyOf(ledger.takeViolations()));
+    }
+
+    @Test
+    void aKafkaRecordThatWasAcknowledgedOrSettledBeforeARestoreMustBeGone()
+    {
+        ledger.expectResends("orders/");
+        startBilling();
+        write("b", "orders/0", 12, 13);
+        ledger.onSent("orders", "c", "orders/0", 14);
+        deliver("c", 15);
+        ledger.onChecked(16, 17);
+        ledger.announce(Loss.rollback(Loss.ALL_LOGS, 10, 11, 20));
+        audit("orders", 30, "a", "b", "c");
+        assertViolations("orders has records that a command must have removed: b (orders/0), c (orders/0)");
     }
 
     @Test
