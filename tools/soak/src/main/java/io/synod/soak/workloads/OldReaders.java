@@ -45,7 +45,8 @@ final class OldReaders implements Workload
         application.consume(name, topic, () ->
         {
             try (TopicListener listener = Orders.open(application.client(Grant.AUDITOR), topic)
-                .listen(GROUP, Codec.utf8(), record -> Event.DELIVERED.report(name, toId.apply(record))))
+                .listen(Orders.inGroup(GROUP), Codec.utf8(),
+                    record -> Event.DELIVERED.report(name, toId.apply(record))))
             {
                 listener.completion().get();
             }

@@ -2,6 +2,7 @@
 package io.synod.soak.workloads;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,8 @@ import java.util.stream.Stream;
 
 import io.synod.Codec;
 import io.synod.node.SynodClient;
+import io.synod.topics.Assignment;
+import io.synod.topics.AssignmentListener;
 import io.synod.topics.ConsumerOptions;
 import io.synod.topics.EncodedRecord;
 import io.synod.topics.Producer;
@@ -89,11 +92,24 @@ public final class Orders implements Workload
         GROUPS.forEach(group -> application.consume(group, TOPIC, () ->
         {
             try (TopicListener listener = open(application.client(CONSUMER), TOPIC)
-                .listen(group, Codec.utf8(), record -> Event.DELIVERED.report(group, record.value())))
+                .listen(inGroup(group), Codec.utf8(), record -> Event.DELIVERED.report(group, record.value())))
             {
                 listener.completion().get();
             }
         }));
+    }
+
+    /** The default options. Each lost partition is logged, because its uncommitted records may then repeat. */
+    static ConsumerOptions inGroup(final String group)
+    {
+        return ConsumerOptions.group(group).withListener(new AssignmentListener()
+        {
+            @Override
+            public void onRevoked(final List<Assignment> assignments)
+            {
+                System.err.println(Instant.now() + " " + group + " has lost " + assignments);
+            }
+        });
     }
 
     public static String logOf(final int partition)
