@@ -42,7 +42,8 @@ class PartTest
         final List<String> releases = Files.readAllLines(Path.of("releases.txt")).stream()
             .filter(line -> !line.startsWith("#")).map(line -> line.split(" ", 2)[0]).toList();
         assertEquals(releases, parts().stream().filter(part -> part.procedures().contains("upgrade"))
-            .map(part -> part.settings().getOrDefault("version", releases.get(releases.size() - 1))).sorted().toList());
+            .map(part -> part.settings().getOrDefault("version", releases.get(releases.size() - 1))).distinct().sorted()
+            .toList());
     }
 
     @Test
@@ -50,6 +51,14 @@ class PartTest
     {
         assertTrue(parts().stream().map(Part::settings)
             .anyMatch(settings -> "true".equals(settings.get("production")) && "true".equals(settings.get("load"))));
+    }
+
+    @Test
+    void theDefaultsMeetProceduresThatMustDisturbNoClient() throws IOException
+    {
+        final Set<String> applied = parts().stream().filter(part -> "true".equals(part.settings().get("production")))
+            .flatMap(part -> part.procedures().stream()).collect(Collectors.toSet());
+        assertTrue(Procedure.all().stream().anyMatch(each -> !each.isFault() && applied.contains(each.name())));
     }
 
     @Test

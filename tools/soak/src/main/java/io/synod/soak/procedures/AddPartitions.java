@@ -2,6 +2,7 @@
 package io.synod.soak.procedures;
 
 import java.util.List;
+import java.util.Optional;
 
 import io.synod.soak.rig.Rig;
 import io.synod.soak.workloads.SoakTopic;
@@ -21,6 +22,14 @@ final class AddPartitions extends TopicProcedure
     public boolean isFault()
     {
         return false;
+    }
+
+    @Override
+    public Optional<String> unmetNeed(final Rig rig)
+    {
+        return topic.isKafka() && rig.conditions().isProduction() ?
+            Optional.of("production=false, or Kafka clients notice a partition only after five minutes") :
+            super.unmetNeed(rig);
     }
 
     @Override

@@ -26,7 +26,7 @@ abstract class TopicProcedure implements Procedure
     }
 
     @Override
-    public final Optional<String> unmetNeed(final Rig rig)
+    public Optional<String> unmetNeed(final Rig rig)
     {
         return rig.topics().contains(topic) ? Optional.empty() : Optional.of("Kafka transactions");
     }

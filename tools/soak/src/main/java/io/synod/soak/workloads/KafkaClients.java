@@ -61,10 +61,11 @@ public final class KafkaClients
     private Map<String, Object> settings(final Map<String, Object> more)
     {
         final Map<String, Object> settings = login(Application.setting("kafka"), Path.of(grant.file()));
-        // By default, clients would notice a new partition only after five minutes.
-        settings.putAll(Map.of("group.id", group, "metadata.max.age.ms", 10_000));
+        settings.put("group.id", group);
         if (!Application.hasDefaults())
         {
+            // By default, clients would notice a new partition only after five minutes.
+            settings.put("metadata.max.age.ms", 10_000);
             // Retry slowly, or the clients would starve the members of CPU on a slow machine.
             settings.putAll(Map.of("retry.backoff.ms", 1000, "reconnect.backoff.ms", 1000, "fetch.max.wait.ms", 2000,
                 "session.timeout.ms", 15_000));
