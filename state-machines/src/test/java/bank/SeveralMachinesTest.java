@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package bank;
 
+import java.io.Serializable;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,7 +57,8 @@ class SeveralMachinesTest
     {
         final MachineName checking = MachineName.of("checking");
         final MachineName savings = MachineName.of("savings");
-        Simulation.of(() -> new StateMachines().add("checking", new Bank()).add("savings", new Bank()))
+        Simulation.of((Supplier<StateMachines> & Serializable)() ->
+            new StateMachines().add("checking", new Bank()).add("savings", new Bank()))
             .clients(3, random -> checking.address(Requests.randomTransfer(random)))
             .clients(3, random -> savings.address(Requests.randomTransfer(random)))
             .run(Seeds.first(5));

@@ -18,8 +18,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -29,11 +31,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.Versioned;
-import io.synod.support.ServiceBuild;
 
 /**
- * Finds a service that depends on the order of {@code Set.of} or {@code Map.of}. All members of a simulation share one
- * {@link JvmOrder}, so this class replays the logs of the first runs in another JVM.
+ * Finds a state machine that depends on the order of {@code Set.of} or {@code Map.of}. All members of a simulation
+ * share one {@link JvmOrder}, so this class replays the logs of the first runs in another JVM.
  */
 final class OtherJvm
 {
@@ -42,23 +43,51 @@ final class OtherJvm
     private static final int MAX_STEPS = 1000;
     private static final long TIMEOUT_SECONDS = 300;
 
-    /** A timer if {@code command} is null. The queries follow it. */
+    /** A serializable {@link Event}, and the queries that follow it. */
     @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
-    private record Step(long sequence, long timerId, long timeNs, byte[] command, List<byte[]> queries)
+    private record Step(
+        long sequence, long sessionId, long timerId, long timeNs, byte[] command, boolean isRestored, Version version,
+        List<byte[]> queries)
         implements Serializable
     {
         static Step of(final Event event, final long sequence, final List<ByteBuffer> queries)
         {
-            return new Step(sequence, event.timerId(), event.timeNs(),
-                event.isCommand() ? event.bytes().byteArray() : null, queries.stream().map(ByteBuffer::array).toList());
+            final Event.Activation activation = event.activation();
+            return new Step(sequence, event.sessionId(), event.timerId(), event.timeNs(),
+                event.isCommand() ? event.bytes().byteArray() : null, event.isRestored(), activation == null ? null :
+                new Version(activation.key(), activation.version(), activation.schema().array()),
+                queries.stream().map(ByteBuffer::array).toList());
         }
 
-        void replay(final MachineInstance<?> instance, final long seed, final List<Check> checks)
+        private Event event()
         {
-            final Event event = command == null ? Event.ofTimer(timerId, timeNs) :
-                new Event(sequence, 1, 0, timeNs, new UnsafeBuffer(command), false, new CallBuffer(false), null);
-            checks.add(new Check("the outcome of " + (command == null ? "a timer" : Texts.ofBytes(command)) +
-                " with seed " + seed, instance.apply(event, null, false).digest()));
+            if (command != null)
+            {
+                return new Event(
+                    sequence, sessionId, 0, timeNs, new UnsafeBuffer(command), false, new CallBuffer(false), null);
+            }
+            if (version != null)
+            {
+                return Event.ofActivation(version.key, version.number, version.schema, timeNs);
+            }
+            return isRestored ? Event.ofRestored(timeNs) : Event.ofTimer(timerId, timeNs);
+        }
+
+        private String describe()
+        {
+            if (command != null)
+            {
+                return Texts.ofBytes(command);
+            }
+            return version != null ? "an activation" : isRestored ? "onRestored" : "a timer";
+        }
+
+        /** A service's digest has all that its members must agree on. A raw state machine may have no digest. */
+        void replay(final MachineInstance<?> instance, final Task task, final long seed, final List<Check> checks)
+        {
+            final Outcome outcome = instance.apply(event(), null, false);
+            checks.add(new Check("the outcome of " + describe() + " with seed " + seed,
+                task.recipe.isService() ? outcome.digest() : outcome.hashCode()));
             for (final byte[] text : queries)
             {
                 final Query query = new Query(sequence, timeNs, new UnsafeBuffer(text), 0, text.length);
@@ -66,6 +95,11 @@ final class OtherJvm
                     Objects.hashCode(instance.ask(query).answer())));
             }
         }
+    }
+
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
+    private record Version(long key, int number, byte[] schema) implements Serializable
+    {
     }
 
     private record Query(long sequence, long timeNs, DirectBuffer buffer, int offset, int length)
@@ -78,53 +112,89 @@ final class OtherJvm
     {
     }
 
-    private record Task(ServiceBuild.Blueprint blueprint, Map<Long, List<Step>> logs) implements Serializable
+    private record Task(MachineRecipe recipe, Map<Long, List<Step>> logs) implements Serializable
     {
-        List<Check> replay()
+        List<Check> replay(final Supplier<? extends ReplicatedStateMachine> machines)
         {
             final List<Check> checks = new ArrayList<>();
             logs.forEach((seed, steps) ->
             {
-                final MachineInstance<?> instance =
-                    new MachineInstance<>((ReplicatedStateMachine)blueprint.create(), null);
-                final Versioned code = (Versioned)instance.machine;
-                instance.apply(Event.ofActivation(0, code.version(), code.schema(), 1), null, false);
-                checks.add(new Check("its initial state", instance.snapshot().hashCode()));
-                steps.forEach(step -> step.replay(instance, seed, checks));
-                checks.add(new Check("its state at the end of seed " + seed, instance.snapshot().hashCode()));
+                final MachineInstance<?> instance = new MachineInstance<>(machines.get(), null);
+                if (recipe.isService())
+                {
+                    final Versioned code = (Versioned)instance.machine;
+                    instance.apply(Event.ofActivation(0, code.version(), code.schema(), 1), null, false);
+                }
+                checks.add(new Check("its initial state", Objects.hashCode(instance.snapshot())));
+                steps.forEach(step -> step.replay(instance, this, seed, checks));
+                checks.add(new Check("its state at the end of seed " + seed, Objects.hashCode(instance.snapshot())));
             });
             return checks;
         }
     }
 
+    private final Supplier<? extends ReplicatedStateMachine> machines;
     private final Map<Long, List<Step>> logs = new TreeMap<>();
-    private ServiceBuild build;
+    /** An instance from a run that has passed. */
+    private ReplicatedStateMachine sample;
 
-    /** Keeps the log of a run that has passed, if its state machine is a service. */
+    OtherJvm(final Supplier<? extends ReplicatedStateMachine> machines)
+    {
+        this.machines = machines;
+    }
+
+    /** Keeps the log of a run that has passed. A service's recipe has only its newest version, without a history. */
     synchronized void add(final long seed, final Reference<?> run)
     {
-        if (logs.size() < MAX_LOGS && run.machine() instanceof Versioned code && code.serviceBuild() != null)
+        if (logs.size() < MAX_LOGS)
         {
-            build = code.serviceBuild();
+            sample = run.machine();
             final Map<Integer, List<ByteBuffer>> queries = run.queries();
             logs.put(seed, IntStream.range(0, Math.min(run.size(), MAX_STEPS))
-                .filter(i -> run.event(i).activation() == null && !run.event(i).isRestored())
+                .filter(i -> !isService() || (run.event(i).activation() == null && !run.event(i).isRestored()))
                 .mapToObj(i -> Step.of(run.event(i), run.sequenceAt(i + 1), queries.getOrDefault(i + 1, List.of())))
                 .toList());
         }
     }
 
+    private boolean isService()
+    {
+        return sample instanceof Versioned code && code.serviceBuild() != null;
+    }
+
+    /** Whether the application simulates only its clients, with one of Synod's state machines, such as the store. */
+    private boolean isBuiltIn()
+    {
+        final Class<?> type = sample.getClass();
+        return !isService() && type.getName().startsWith("io.synod.") && !MachineRecipe.isComposite(type);
+    }
+
+    private String subject()
+    {
+        return isService() ? "the service" : "the state machine";
+    }
+
     /** Throws {@link AssertionError} if the order alone makes a difference. Logs a warning if it cannot tell. */
     synchronized void check()
     {
-        if (logs.isEmpty())
+        if (logs.isEmpty() || isBuiltIn())
         {
             return;
         }
+        final Optional<MachineRecipe> recipe = isService() ?
+            Optional.of(MachineRecipe.ofService(((Versioned)sample).serviceBuild().blueprint())) :
+            MachineRecipe.ofRaw(machines, sample.getClass());
+        recipe.ifPresentOrElse(this::check, () -> onUnchecked("another JVM cannot call its factory. Cast the factory " +
+            "to (Supplier<" + sample.getClass().getSimpleName() + "> & Serializable)"));
+    }
+
+    private void check(final MachineRecipe recipe)
+    {
         try
         {
-            final Task task = new Task(build.blueprint(), logs);
-            final List<Check> expected = task.replay();
+            final Task task = new Task(recipe, logs);
+            // If the factory does more than the constructor, the other JVM differs in any order, which is reported.
+            final List<Check> expected = task.replay(recipe.isService() ? recipe.factory() : machines);
             final String difference = replayElsewhere(task, expected, JvmOrder.current().others());
             if (difference.isEmpty())
             {
@@ -132,11 +202,12 @@ final class OtherJvm
             }
             if (replayElsewhere(task, expected, List.of(JvmOrder.current())).isEmpty())
             {
-                throw new AssertionError("the service is not deterministic: " + difference + " depends on the order " +
+                throw new AssertionError(subject() + " is not deterministic: " + difference + " depends on the order " +
                     "of Set.of, Map.of or their copyOf, which is different in each JVM. Do not iterate over those, " +
                     "and copy them only into a TreeSet or TreeMap");
             }
-            onUnchecked(difference + " differs in another JVM in any case. Look for static variables and hash tables");
+            onUnchecked(difference + " differs in another JVM in any case. Look for static variables, hash tables, " +
+                "and a factory that does more than the constructor");
         }
         catch (final IOException | ReflectiveOperationException | RuntimeException ex)
         {
@@ -149,10 +220,10 @@ final class OtherJvm
         }
     }
 
-    private static void onUnchecked(final String why)
+    private void onUnchecked(final String why)
     {
         LOG.log(System.Logger.Level.WARNING,
-            "the simulation cannot check whether the service depends on the order of Set.of or Map.of: " + why);
+            "the simulation cannot check whether " + subject() + " depends on the order of Set.of or Map.of: " + why);
     }
 
     /** Returns what differs first; empty if nothing does. */
@@ -174,7 +245,7 @@ final class OtherJvm
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",
                 JvmOrder.OPTION, "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED", OtherJvm.class.getName(),
                 file.toString()).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
-            java.environment().put("CLASSPATH", classPathOf(task.blueprint.implementation()));
+            java.environment().put("CLASSPATH", classPathOf(task.recipe.type()));
             process = java.start();
             if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0)
             {
@@ -216,7 +287,7 @@ final class OtherJvm
         for (int i = 0; i < orders.size() && difference.isEmpty(); i++)
         {
             orders.get(i).impose();
-            final int index = Arrays.mismatch(expected.toArray(), task.replay().toArray());
+            final int index = Arrays.mismatch(expected.toArray(), task.replay(task.recipe.factory()).toArray());
             difference = index < 0 ? "" : expected.get(index).what;
         }
         Files.writeString(file, difference);

@@ -61,8 +61,9 @@ import io.synod.simulator.MachineSettings;
  * <ul>
  * <li>The state machine is deterministic. Instances that apply the same commands return the same results, set the same
  *     timers, and have the same digests and snapshots. This catches clocks, random numbers and {@code HashMap}
- *     iteration order. For a service, {@link #run} also repeats the first runs in another JVM, where {@code Set.of} and
- *     {@code Map.of} have another order.
+ *     iteration order. {@link #run} also repeats the first runs in another JVM, where {@code Set.of} and {@code Map.of}
+ *     have another order. For a raw state machine, that needs a {@link java.io.Serializable} factory, or a class whose
+ *     only constructor takes no arguments.
  * <li>An instance restored from a snapshot behaves like the one that wrote it.
  * <li>The state machine never throws, except from a query. Such a query must throw on all instances.
  * <li>Queries have no side effects.
@@ -379,7 +380,7 @@ public final class Simulation<M extends ReplicatedStateMachine>
         }
         final int each = commandsOfEach();
         final LongStream ordered = isParallel && lines == null ? seeds.stream().parallel() : seeds.stream();
-        final OtherJvm otherJvm = new OtherJvm();
+        final OtherJvm otherJvm = new OtherJvm(machines);
         final Optional<SeedTrial<M>> failed =
             ordered.mapToObj(seed -> newTrial(seed, each)).filter(trial -> fails(trial, otherJvm)).findFirst();
         if (failed.isPresent())
