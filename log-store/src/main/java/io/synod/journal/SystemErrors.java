@@ -40,6 +40,12 @@ public final class SystemErrors
         return mentions(error, "already in use");
     }
 
+    /** A failure of {@link ProcessBuilder#start}, whose message names the program and the cause. */
+    public static boolean isProgramUnusable(final Throwable error)
+    {
+        return mentions(error, "Cannot run program");
+    }
+
     /** SIGBUS in mapped memory. */
     public static boolean isMappingFault(final InternalError error)
     {

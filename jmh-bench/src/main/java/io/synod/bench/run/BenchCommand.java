@@ -9,6 +9,7 @@ import picocli.CommandLine.Spec;
 import io.synod.bench.load.RunFailure;
 import io.synod.bench.services.LargeStateCommand;
 import io.synod.bench.services.ServicesCommand;
+import io.synod.journal.SystemErrors;
 import io.synod.protocol.ConfigException;
 
 /** The {@code synod bench} command. */
@@ -52,17 +53,11 @@ public final class BenchCommand implements Runnable
     {
         commandLine.getErr().println(commandLine.getCommandSpec().qualifiedName() + ": " + problem.getMessage());
         final boolean isMistake = problem instanceof ConfigException || problem instanceof IllegalArgumentException;
-        if (!isMistake && !(problem instanceof RunFailure) && !lacksProgram(problem))
+        if (!isMistake && !(problem instanceof RunFailure) && !SystemErrors.isProgramUnusable(problem))
         {
             problem.printStackTrace(commandLine.getErr());
         }
         return isMistake ? USAGE : FAULT;
-    }
-
-    /** {@link ProcessBuilder#start} has no exception type for this, and its message names the program and the cause. */
-    private static boolean lacksProgram(final Exception problem)
-    {
-        return String.valueOf(problem.getMessage()).contains("Cannot run program \"");
     }
 
     /** Keeps the name of a removed command, so that scripts which call it get a clear error. */
