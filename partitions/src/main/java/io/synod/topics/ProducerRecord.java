@@ -14,7 +14,8 @@ import java.util.OptionalLong;
 import io.synod.topics.format.RecordFormat;
 
 /**
- * A record to send with a {@link Producer}. It is immutable: each {@code with} method returns a changed copy.
+ * A record to send with a {@link Producer}. It is immutable: each {@code with} method returns a changed copy. A
+ * value of type {@code byte[]} is copied. A value of any other type is encoded only when the record is sent.
  * <pre>{@code
  * producer.send(ProducerRecord.of("ann", order).withTimestamp(order.placedAt()).withHeader("source", "web"));
  * }</pre>
@@ -52,7 +53,7 @@ public final class ProducerRecord<T>
      */
     public static <T> ProducerRecord<T> of(final String key, final T value)
     {
-        return wrap(key == null ? null : RecordFormat.utf8(key), value, Map.of());
+        return wrap(key == null ? null : RecordFormat.utf8(key), owned(value), Map.of());
     }
 
     /**
@@ -62,7 +63,13 @@ public final class ProducerRecord<T>
      */
     public static <T> ProducerRecord<T> ofBinary(final byte[] key, final T value)
     {
-        return wrap(key == null ? null : key.clone(), value, Map.of());
+        return wrap(key == null ? null : key.clone(), owned(value), Map.of());
+    }
+
+    @SuppressWarnings("unchecked") // The copy has the value's class.
+    private static <T> T owned(final T value)
+    {
+        return value instanceof byte[] bytes ? (T)bytes.clone() : value;
     }
 
     /** Creates a record with text headers, without copying the key. */
@@ -76,7 +83,8 @@ public final class ProducerRecord<T>
 
     static <T> ProducerRecord<T> like(final RecordFormat parts, final T value)
     {
-        return new ProducerRecord<>(parts.key(), value, parts.headers(), parts.timestampMs(), OptionalInt.empty());
+        return new ProducerRecord<>(
+            parts.key(), owned(value), parts.headers(), parts.timestampMs(), OptionalInt.empty());
     }
 
     /** Adds a header with a text value, as {@link Header#of} does. Earlier headers of that name stay. */
@@ -120,7 +128,7 @@ public final class ProducerRecord<T>
      */
     public <U> ProducerRecord<U> withValue(final U other)
     {
-        return new ProducerRecord<>(key, other, headers, timestampMs, partition);
+        return new ProducerRecord<>(key, owned(other), headers, timestampMs, partition);
     }
 
     /** Adds a header, and removes others with that name, which a record may have if it was copied from a topic. */

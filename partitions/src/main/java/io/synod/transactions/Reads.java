@@ -66,7 +66,7 @@ abstract class Reads implements AsyncTransactionReads
     static Span spanOf(final KeyRange range)
     {
         Objects.requireNonNull(range, "range must not be null");
-        final Span span = new Span(range.fromKey().clone(), range.limitKey() == null ? null : range.limitKey().clone());
+        final Span span = new Span(range.fromKey(), range.limitKey());
         if (span.from().length > Store.MAX_KEY_LENGTH + 1 ||
             span.length() - span.from().length > Store.MAX_KEY_LENGTH + 1)
         {

@@ -36,8 +36,8 @@ record ClientGroup(int count, Function<? super Random, byte[]> source)
                 final List<byte[]> mine = new ArrayList<>();
                 for (int k = 0; k < each; k++)
                 {
-                    mine.add(Objects.requireNonNull(
-                        group.source.apply(random), "a command must not be null: return new byte[0] for an empty one"));
+                    mine.add(Objects.requireNonNull(group.source.apply(random),
+                        "a command must not be null: return new byte[0] for an empty one").clone());
                 }
                 asked.add(mine);
             }

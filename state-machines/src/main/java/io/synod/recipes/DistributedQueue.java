@@ -59,7 +59,7 @@ public final class DistributedQueue
         return Outcomes.await(putAsync(value));
     }
 
-    /** As {@link #put}, without blocking. Do not change the value before the future is done. */
+    /** As {@link #put}, without blocking. */
     public CompletableFuture<Long> putAsync(final byte[] value)
     {
         return elements.put(value);

@@ -11,7 +11,7 @@ public final class Change
 {
     private final long revision;
     final int part;
-    private final byte[] key;
+    final byte[] key;
     /** Null if the key was deleted. */
     private final KeyValue now;
     private final KeyValue before;
@@ -48,10 +48,10 @@ public final class Change
         return Keys.text(key);
     }
 
-    /** The key as bytes, for keys that are not text. Do not change the array. */
+    /** A copy of the key as bytes, for keys that are not text. */
     public byte[] keyBytes()
     {
-        return key;
+        return key.clone();
     }
 
     public boolean isDeleted()
@@ -88,7 +88,8 @@ public final class Change
     /** Approximate bytes of keys and values. */
     int length()
     {
-        return key.length + (now == null ? 0 : now.value().length) + (before == null ? 0 : before.value().length);
+        return key.length + (now == null ? 0 : now.valueWithoutCopy().length) +
+            (before == null ? 0 : before.valueWithoutCopy().length);
     }
 
     static void write(final FieldWriter out, final Version version, final boolean hasOld)

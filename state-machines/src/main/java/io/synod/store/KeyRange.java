@@ -48,11 +48,11 @@ public final class KeyRange
         return of(Keys.bytes(key));
     }
 
-    /** A single key that is not text. Do not change the array afterwards. */
+    /** A single key that is not text. The array is copied. */
     public static KeyRange of(final byte[] key)
     {
         Objects.requireNonNull(key, "key must not be null");
-        return new KeyRange(key, Arrays.copyOf(key, key.length + 1));
+        return new KeyRange(key.clone(), Arrays.copyOf(key, key.length + 1));
     }
 
     /** All keys that begin with a prefix; all keys of the store if it is empty. */
@@ -118,16 +118,16 @@ public final class KeyRange
         return before(Keys.bytes(key));
     }
 
-    /** The first key of the range. Do not change the array. */
+    /** A copy of the first key of the range. */
     public byte[] fromKey()
     {
-        return from;
+        return from.clone();
     }
 
-    /** The first key after the range; null if the range has no end. Do not change the array. */
+    /** A copy of the first key after the range; null if the range has no end. */
     public byte[] limitKey()
     {
-        return limit;
+        return limit == null ? null : limit.clone();
     }
 
     /** The smallest range that covers the given ranges. There must be at least one. */
@@ -151,7 +151,7 @@ public final class KeyRange
 
     List<Change> of(final List<Change> changes)
     {
-        return changes.stream().filter(change -> has(change.keyBytes())).toList();
+        return changes.stream().filter(change -> has(change.key)).toList();
     }
 
     boolean isSingleKey()

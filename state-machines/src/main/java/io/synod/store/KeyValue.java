@@ -47,14 +47,21 @@ public final class KeyValue
         return Keys.text(key);
     }
 
-    /** The key as bytes, for keys that are not text. Do not change the array. */
+    /** A copy of the key as bytes, for keys that are not text. */
     public byte[] keyBytes()
     {
-        return key;
+        return key.clone();
     }
 
-    /** The value; empty if the read left out values. Do not change the array. */
+    /** A copy of the value; empty if the read left out values. */
     public byte[] value()
+    {
+        return value.clone();
+    }
+
+    /** The array of {@link #value}, which other watches and caches share. Do not change it. */
+    @Internal
+    public byte[] valueWithoutCopy()
     {
         return value;
     }

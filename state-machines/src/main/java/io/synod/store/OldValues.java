@@ -56,7 +56,7 @@ final class OldValues
     /** Reads the key as it was before the change. Yields null if that revision was compacted. */
     private CompletableFuture<KeyValue> old(final Change change)
     {
-        final Read read = new Read(KeyRange.of(change.keyBytes())).atRevision(change.revision() - 1);
+        final Read read = new Read(KeyRange.of(change.key)).atRevision(change.revision() - 1);
         return Futures.recover(log.read(read, Consistency.LOCAL), ex -> again(read, ex))
             .thenApply(found -> found.keys().stream().findFirst().orElse(null));
     }
@@ -75,7 +75,7 @@ final class OldValues
     private static Optional<Change> lastBefore(final Change change, final List<Change> changes)
     {
         return changes.stream().filter(other -> other.revision() == change.revision() &&
-            other.part < change.part && Arrays.equals(other.keyBytes(), change.keyBytes()))
+            other.part < change.part && Arrays.equals(other.key, change.key))
             .reduce((one, later) -> later);
     }
 }

@@ -3,6 +3,7 @@ package io.synod.store;
 
 import java.util.Objects;
 
+import io.synod.annotation.Internal;
 import io.synod.support.FieldWriter;
 
 /**
@@ -26,15 +27,23 @@ public abstract class Op
      * Sets a key.
      *
      * @param key   1 to {@link Store#MAX_KEY_LENGTH} bytes in UTF-8.
-     * @param value do not change it before the transaction is done.
+     * @param value is copied.
      */
     public static Put put(final String key, final byte[] value)
     {
-        return new Put(Keys.bytes(key), Objects.requireNonNull(value, "value must not be null"));
+        return put(Keys.bytes(key), value);
     }
 
-    /** Sets a key that is not text. Do not change either array before the transaction is done. */
+    /** Sets a key that is not text. Both arrays are copied. */
     public static Put put(final byte[] key, final byte[] value)
+    {
+        final Put put = putWithoutCopy(key, value);
+        return new Put(put.key.clone(), put.value.clone());
+    }
+
+    /** Like {@link #put(byte[], byte[])}, for arrays that stay unchanged while the step is in use. */
+    @Internal
+    public static Put putWithoutCopy(final byte[] key, final byte[] value)
     {
         return new Put(Keys.checked(key), Objects.requireNonNull(value, "value must not be null"));
     }

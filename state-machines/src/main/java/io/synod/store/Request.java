@@ -81,7 +81,7 @@ final class Request
     static byte[] value(final KeyValue key)
     {
         return begin(VALUE).writeBytes(key.keyBytes()).writeLong(key.revision()).writeLong(key.version())
-            .writeInt(key.value().length).toBytes();
+            .writeInt(key.valueWithoutCopy().length).toBytes();
     }
 
     static byte[] of(final int kind, final long number)

@@ -35,8 +35,8 @@ import io.synod.store.engine.Keyspace;
  * unknown whether a change was made. A future waits for as long as the cluster has no leader; use
  * {@link CompletableFuture#orTimeout} to limit that.
  * <p>
- * <b>Threads.</b> A store may be used by any thread. Methods return immediately, unless thousands of requests are
- * pending: then they block until there is capacity.
+ * <b>Threads.</b> A store may be used by any thread. Methods return immediately, unless the log has no
+ * capacity: then they block like {@link OrderedLog#append}. When a method returns, the caller may reuse its arrays.
  */
 public final class Store implements AutoCloseable
 {
@@ -92,22 +92,22 @@ public final class Store implements AutoCloseable
      * Sets a key.
      *
      * @param key   1 to {@link #MAX_KEY_LENGTH} bytes in UTF-8.
-     * @param value up to {@link #MAX_VALUE_LENGTH} bytes. Do not change it before the future is done.
+     * @param value up to {@link #MAX_VALUE_LENGTH} bytes.
      * @return the revision of the change.
      */
     public CompletableFuture<Long> put(final String key, final byte[] value)
     {
-        return put(Op.put(key, value));
+        return put(Keys.bytes(key), value);
     }
 
     /**
-     * Sets a key that is not text. Do not change either array before the future is done.
+     * Sets a key that is not text.
      *
      * @return the revision of the change.
      */
     public CompletableFuture<Long> put(final byte[] key, final byte[] value)
     {
-        return put(Op.put(key, value));
+        return put(Op.putWithoutCopy(key, value));
     }
 
     /**
@@ -119,7 +119,7 @@ public final class Store implements AutoCloseable
      */
     public CompletableFuture<Long> put(final String key, final byte[] value, final HeldLease lease)
     {
-        return put(Op.put(key, value).withLease(lease));
+        return put(Keys.bytes(key), value, lease);
     }
 
     /**
@@ -129,7 +129,7 @@ public final class Store implements AutoCloseable
      */
     public CompletableFuture<Long> put(final byte[] key, final byte[] value, final HeldLease lease)
     {
-        return put(Op.put(key, value).withLease(lease));
+        return put(Op.putWithoutCopy(key, value).withLease(lease));
     }
 
     private CompletableFuture<Long> put(final Put step)

@@ -226,7 +226,7 @@ final class StoreLog
             in.readLong();
             final int length = in.readInt();
             key.append(in.readBytes());
-            return key.value().length < length;
+            return key.valueWithoutCopy().length < length;
         };
         // Retry linearizably if the value is missing. The query may have gone to a member that lags behind the one that
         // sent the response.

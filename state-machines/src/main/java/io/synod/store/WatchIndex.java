@@ -90,7 +90,7 @@ final class WatchIndex
     {
         if (!singleKeys.isEmpty())
         {
-            changes.stream().collect(Collectors.groupingBy(change -> KeyRange.of(change.keyBytes())))
+            changes.stream().collect(Collectors.groupingBy(change -> KeyRange.of(change.key)))
                 .forEach((key, matching) -> singleKeys.getOrDefault(key, Collections.emptySet())
                     .forEach(watch -> action.accept(watch, matching)));
         }

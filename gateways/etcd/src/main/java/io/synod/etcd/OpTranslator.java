@@ -37,7 +37,7 @@ final class OpTranslator
 
     static Put of(final PutRequest request)
     {
-        final Put put = Op.put(request.getKey().toByteArray(),
+        final Put put = Op.putWithoutCopy(request.getKey().toByteArray(),
             request.getIgnoreValue() ? NOTHING : request.getValue().toByteArray()).withLease(request.getLease());
         final Put withValue = request.getIgnoreValue() ? put.keepingValue() : put;
         final Put withLease = request.getIgnoreLease() ? withValue.keepingLease() : withValue;

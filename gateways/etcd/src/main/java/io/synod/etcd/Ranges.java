@@ -123,7 +123,7 @@ final class Ranges
             case VERSION -> Comparator.comparingLong(KeyValue::version);
             case CREATE -> Comparator.comparingLong(KeyValue::created);
             case MOD -> Comparator.comparingLong(KeyValue::revision);
-            case VALUE -> (one, other) -> Arrays.compareUnsigned(one.value(), other.value());
+            case VALUE -> (one, other) -> Arrays.compareUnsigned(one.valueWithoutCopy(), other.valueWithoutCopy());
             default -> (one, other) -> Arrays.compareUnsigned(one.keyBytes(), other.keyBytes());
         };
     }
@@ -151,6 +151,6 @@ final class Ranges
         final io.etcd.jetcd.api.KeyValue.Builder message = io.etcd.jetcd.api.KeyValue.newBuilder()
             .setKey(UnsafeByteOperations.unsafeWrap(key.keyBytes())).setCreateRevision(key.created())
             .setModRevision(key.revision()).setVersion(key.version()).setLease(key.lease());
-        return (hasValue ? message.setValue(UnsafeByteOperations.unsafeWrap(key.value())) : message).build();
+        return (hasValue ? message.setValue(UnsafeByteOperations.unsafeWrap(key.valueWithoutCopy())) : message).build();
     }
 }
