@@ -4,7 +4,9 @@ package io.synod.node;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -23,13 +25,18 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.synod.Appender;
 import io.synod.Listener;
 import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.SynodException;
+import io.synod.handle.VirtualThreads;
+import io.synod.transport.driver.EndpointSuppliers;
+import io.synod.transport.driver.LossyEndpoints;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -118,6 +125,29 @@ final class BusyCarriersTest
             whileCarriersAreBusy(() -> assertTrue(listener.awaitHandled(bus.append("command"), PATIENCE)));
             assertEquals(from, Bus.get(opening).nextSequence());
         }
+    }
+
+    /** Whatever runs the transport may block, for example to reopen it. */
+    @Test
+    void aPollingVirtualThreadDoesNotRunTheTransport() throws Exception
+    {
+        final Set<Thread> senders = ConcurrentHashMap.newKeySet();
+        LossyEndpoints.install(port -> () -> false, () ->
+        {
+            senders.add(Thread.currentThread());
+            return false;
+        });
+        try (SynodClient client = SynodClient.builder(bus.cluster.members()).connect();
+            Appender appender = client.newAppender())
+        {
+            Bus.get(virtual.submit(() -> TestCluster.append(appender, 1, ROUNDS, TestCluster.NOBODY)));
+        }
+        finally
+        {
+            EndpointSuppliers.DEFAULT.install();
+        }
+        assertFalse(senders.isEmpty());
+        assertEquals(List.of(), senders.stream().filter(VirtualThreads::isVirtual).toList());
     }
 
     @Test

@@ -207,6 +207,11 @@ public final class SharedChannels
      */
     int work(final ClientConnection connection, final boolean isClosing)
     {
+        if (VirtualThreads.isVirtual(Thread.currentThread()))
+        {
+            // The work can block, and a virtual thread would then hold the transport until it has a carrier again.
+            return !working.isBusy() && VirtualThreads.poll(() -> work(connection, isClosing) > 0) ? 1 : 0;
+        }
         if (!working.tryLock())
         {
             return 0;
