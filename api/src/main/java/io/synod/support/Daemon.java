@@ -6,6 +6,9 @@ import java.util.concurrent.ThreadFactory;
 /** Creates daemon threads with a given name, and waits for threads to end. */
 public record Daemon(String name) implements ThreadFactory
 {
+    /** The name of the threads that run the callbacks of futures. */
+    public static final String CALLBACKS = "synod-callbacks";
+
     @Override
     public Thread newThread(final Runnable task)
     {

@@ -7,14 +7,18 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 import io.synod.OrderedLog;
+import io.synod.support.ByteBudget;
 import io.synod.topics.format.BatchCodec;
 import io.synod.topics.format.TopicLogs;
 
 /** The {@link PartitionBatches} of a {@link Producer} that compresses. Thread-safe. */
 final class CompressedSends
 {
+    private static final Supplier<ByteBudget> MEMORY = ByteBudget.ofProcess();
+
     private final Topic topic;
     private final BatchCodec codec;
     private final Map<Integer, PartitionBatches> partitions = new ConcurrentHashMap<>();
@@ -39,7 +43,7 @@ final class CompressedSends
         final OrderedLog log = topic.partitionLog(partition);
         return new PartitionBatches(
             commands -> commands.size() == 1 ? log.appendAsync(commands.get(0)) : log.appendAllAsync(commands),
-            this::currentCodec, topic.known().mayBlock());
+            this::currentCodec, topic.known().mayBlock() ? MEMORY.get() : null);
     }
 
     private BatchCodec currentCodec()

@@ -19,7 +19,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.OrderedLog;
 import io.synod.failure.Reason;
+import io.synod.support.ByteBudget;
 import io.synod.support.Causes;
+import io.synod.support.Daemon;
 import io.synod.topics.format.BatchBuilder;
 import io.synod.topics.format.BatchCodec;
 import io.synod.topics.format.RecordFormat;
@@ -45,7 +47,8 @@ final class PartitionBatches
 
     private final Function<List<byte[]>, CompletableFuture<Long>> log;
     private final Supplier<BatchCodec> codec;
-    private final boolean mayBlock;
+    /** Counts the commands that are waiting or in flight. Null in a simulation. */
+    private final ByteBudget.Share memory;
     private final Deque<Send> waiting = new ArrayDeque<>();
     /** Completes the futures, in order. That runs callbacks, which may wait for the next append, so it comes last. */
     private final Queue<Runnable> results = new ConcurrentLinkedQueue<>();
@@ -59,15 +62,16 @@ final class PartitionBatches
      *
      * @param log      appends commands atomically, as {@link OrderedLog#appendAllAsync} does.
      * @param codec    returns the current codec, or null while the topic stores single records.
-     * @param mayBlock false in a simulation: the queue is then unbounded, and an append without capacity fails.
+     * @param budget   limits this queue together with others. Null in a simulation: the queue is then unbounded, and an
+     *                 append without capacity fails.
      */
     PartitionBatches(
         final Function<List<byte[]>, CompletableFuture<Long>> log, final Supplier<BatchCodec> codec,
-        final boolean mayBlock)
+        final ByteBudget budget)
     {
         this.log = log;
         this.codec = codec;
-        this.mayBlock = mayBlock;
+        memory = budget == null ? null : budget.newShare();
     }
 
     synchronized boolean isIdle()
@@ -79,7 +83,7 @@ final class PartitionBatches
     CompletableFuture<Long> add(final List<byte[]> commands) throws InterruptedException
     {
         final Send send = new Send(commands, bytesOf(commands), new CompletableFuture<>());
-        if (enqueue(send) && sendWaiting())
+        if (admit(send) && sendWaiting())
         {
             completeFutures();
         }
@@ -96,10 +100,37 @@ final class PartitionBatches
         return bytes;
     }
 
-    /** Returns whether the caller must send. */
+    /** Takes the memory for a send, and queues it. Returns whether the caller must send. */
+    private boolean admit(final Send send) throws InterruptedException
+    {
+        if (memory != null && !memory.tryTake(send.bytes))
+        {
+            // Only callbacks release this memory, so they must not wait for it.
+            final boolean isCallback = Thread.currentThread().getName().equals(Daemon.CALLBACKS);
+            memory.take(send.bytes, () -> isCallback);
+        }
+        try
+        {
+            return enqueue(send);
+        }
+        catch (final InterruptedException ex)
+        {
+            release(send);
+            throw ex;
+        }
+    }
+
+    private void release(final Send send)
+    {
+        if (memory != null)
+        {
+            memory.release(send.bytes);
+        }
+    }
+
     private synchronized boolean enqueue(final Send send) throws InterruptedException
     {
-        while (mayBlock && waitingBytes >= MAX_WAITING_BYTES)
+        while (memory != null && waitingBytes >= MAX_WAITING_BYTES)
         {
             wait();
         }
@@ -168,7 +199,7 @@ final class PartitionBatches
     private synchronized boolean onAppended(final List<Send> sends, final Long first, final Throwable failure)
     {
         final boolean isFull =
-            mayBlock && failure != null && Causes.unwrapAll(failure) instanceof RejectedExecutionException;
+            memory != null && failure != null && Causes.unwrapAll(failure) instanceof RejectedExecutionException;
         if (isFull || (failure != null && sends.size() > 1 && Causes.reasonOf(failure) == Reason.TOO_LONG))
         {
             // Nothing was appended, so the records can be sent again.
@@ -188,6 +219,7 @@ final class PartitionBatches
             results.add(failure == null ?
                 () -> send.sequence.complete(sequence) : () -> send.sequence.completeExceptionally(failure));
             next += send.commands.size();
+            release(send);
         }
         return true;
     }

@@ -24,6 +24,7 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.messaging.AtomicAppender;
 import io.synod.support.Causes;
+import io.synod.support.QueueMemory;
 import io.synod.topics.compaction.CompactedReader;
 import io.synod.topics.compaction.Compaction;
 import io.synod.topics.compaction.Scan;
@@ -48,8 +49,10 @@ final class PartitionFeed implements RecordSink
     private static final long PAUSE = 1L << 56;
     /** A fetch stops once it has buffered this many bytes. It could otherwise load a whole backlog. */
     private static final long MAX_FETCH_BYTES = 4 << 20;
+    /** The same limit for all partitions together, because each keeps its records while it is paused or failing. */
+    private static final long ALL_FETCHES_BYTES = QueueMemory.bytes();
     /** The memory for the pages of all partitions of a compacted topic, each of which has two. */
-    private static final int PAGES_BYTES = 16 << 20;
+    private static final int PAGES_BYTES = (int)Math.min(16 << 20, ALL_FETCHES_BYTES);
     private static final int MIN_PAGE_BYTES = 16 << 10;
 
     @SuppressWarnings("ArrayRecordComponent")
@@ -76,6 +79,7 @@ final class PartitionFeed implements RecordSink
     /** Whether the current poll only completes a batch, beyond the limit of its fetch. */
     private boolean isCompletingBatch;
     private long fetchedBytes;
+    private long maxFetchedBytes;
     private long expandedBytes;
     /** The sequence and time of the last skipped command: a fragment, a marker or an aborted record. */
     private long skippedSequence;
@@ -131,6 +135,7 @@ final class PartitionFeed implements RecordSink
     {
         isCompletingBatch = false;
         fetchedBytes = 0;
+        maxFetchedBytes = Math.min(MAX_FETCH_BYTES, ALL_FETCHES_BYTES / topic.known().logs().size());
         expandedBytes = 0;
         try
         {
@@ -262,7 +267,7 @@ final class PartitionFeed implements RecordSink
 
     private boolean isFull()
     {
-        return (isCompletingBatch && !commands.isEmpty()) || fetchedBytes >= MAX_FETCH_BYTES;
+        return (isCompletingBatch && !commands.isEmpty()) || fetchedBytes >= maxFetchedBytes;
     }
 
     private static byte[] copy(final DirectBuffer buffer, final int offset, final int length)

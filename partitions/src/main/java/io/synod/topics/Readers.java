@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import io.synod.ErrorReports;
 import io.synod.OrderedLog;
 import io.synod.Subscription;
+import io.synod.support.QueueMemory;
 import io.synod.topics.format.GroupOffset;
 
 /**
@@ -26,7 +27,7 @@ import io.synod.topics.format.GroupOffset;
 final class Readers<T>
 {
     /** While this many decompressed bytes wait for delivery, the other partitions read nothing. */
-    private static final long MAX_EXPANDED_BYTES = 16 << 20;
+    private static final long MAX_EXPANDED_BYTES = Math.min(16 << 20, QueueMemory.bytes());
 
     private final Topic topic;
     private final ConsumerOptions options;

@@ -7,6 +7,7 @@ import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,8 +31,10 @@ import io.synod.ErrorReports;
 import io.synod.LogOptions;
 import io.synod.LogPosition;
 import io.synod.NamedLogs;
+import io.synod.OrderedLog;
 import io.synod.Start;
 import io.synod.failure.Reason;
+import io.synod.support.QueueMemory;
 import io.synod.topics.compaction.CompactedSearch;
 import io.synod.topics.compaction.Compaction;
 import io.synod.topics.format.BatchBuilder;
@@ -55,6 +58,7 @@ class CompactedFeedTest
 
     private CompactedLogFake log;
     private long nowNs;
+    private int partitions = 1;
 
     /** Consumes as {@link PartitionReader} does. */
     private final class Reader
@@ -124,7 +128,8 @@ class CompactedFeedTest
         final NamedLogs logs = (NamedLogs)Proxy.newProxyInstance(getClass().getClassLoader(),
             new Class<?>[]{NamedLogs.class}, (proxy, method, arguments) ->
             method.getName().equals("simulatedClock") ? Optional.of(clock) : new CompletableFuture<>());
-        return new Topic(new KnownPartitions(logs, new TopicInfo("t", 1, 1, options), List.of(log), 0), null);
+        final List<OrderedLog> logsOfTopic = Collections.nCopies(partitions, log);
+        return new Topic(new KnownPartitions(logs, new TopicInfo("t", 1, 1, options), logsOfTopic, 0), null);
     }
 
     private Reader at(final long sequence)
@@ -174,6 +179,23 @@ class CompactedFeedTest
         assertEquals("2:b=1 3:a=2 6:b=2", reader.drain());
         log.put("d=1");
         assertEquals("7:d=1", reader.drain());
+    }
+
+    @Test
+    void thePartitionsOfATopicShareTheMemoryForFetches()
+    {
+        final String value = "v".repeat(100_000);
+        log.put("a=" + value, "b=" + value, "c=" + value, "d=" + value);
+        partitions = (int)(QueueMemory.bytes() / 150_000);
+        final PartitionFeed feed = at(1).feed;
+        feed.restart();
+
+        while (feed.commands().isEmpty())
+        {
+            feed.fetch(100);
+        }
+
+        assertEquals(2, feed.commands().size());
     }
 
     @Test

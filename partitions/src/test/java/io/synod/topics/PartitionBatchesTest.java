@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.support.ByteBudget;
 import io.synod.topics.format.BatchCodec;
 import io.synod.topics.format.RecordFormat;
 import io.synod.topics.format.StoredBatch;
@@ -33,7 +35,8 @@ class PartitionBatchesTest
     private final BlockingQueue<Append> appends = new LinkedBlockingQueue<>();
     private final List<Long> results = new CopyOnWriteArrayList<>();
     private BatchCodec codec = BatchCodec.GZIP;
-    private final PartitionBatches batches = new PartitionBatches(this::append, () -> codec, true);
+    private final ByteBudget budget = new ByteBudget(16 << 20);
+    private final PartitionBatches batches = new PartitionBatches(this::append, () -> codec, budget);
 
     private CompletableFuture<Long> append(final List<byte[]> commands)
     {
@@ -93,9 +96,29 @@ class PartitionBatchesTest
     }
 
     @Test
+    void aSendWaitsWhileOtherPartitionsFillTheBudget() throws Exception
+    {
+        final CompletableFuture<Long> other = new PartitionBatches(this::append, () -> null, budget)
+            .add(List.of(new byte[16 << 20]));
+        final FutureTask<CompletableFuture<Void>> sending = new FutureTask<>(() -> send(100));
+        final Thread sender = new Thread(sending);
+        sender.start();
+        while (sender.getState() != Thread.State.WAITING)
+        {
+            assertFalse(sending.isDone());
+        }
+
+        appends.take().sequence.complete(1L);
+
+        next(100, true).sequence.complete(7L);
+        sending.get().get();
+        assertEquals(List.of(1L, 7L), List.of(other.get(), results.get(0)));
+    }
+
+    @Test
     void aSimulationNeitherBlocksNorStartsATimer() throws Exception
     {
-        final PartitionBatches simulated = new PartitionBatches(this::append, () -> codec, false);
+        final PartitionBatches simulated = new PartitionBatches(this::append, () -> codec, null);
         final List<byte[]> commands = Collections.nCopies(600, command(OptionalLong.empty()));
         final List<CompletableFuture<Long>> sent =
             List.of(simulated.add(commands), simulated.add(commands), simulated.add(commands));

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
+import io.synod.support.ByteBudget;
 import io.synod.support.Uncaught;
 
 /** Reports changes in a range of keys to a listener until it is closed. Created by {@link Store#watch}. */
@@ -31,6 +32,8 @@ public final class Watch implements AutoCloseable
     final boolean hasOld;
     private final WatchListener listener;
     private final Executor threads;
+    /** This watch's part of the memory for the queues of all the store's watches. */
+    private final ByteBudget.Share memory;
     private final CompletableFuture<Long> started = new CompletableFuture<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     /** The queued calls. This queue's monitor guards the watch's mutable state. */
@@ -51,8 +54,10 @@ public final class Watch implements AutoCloseable
         final long fromRevision,
         final boolean hasOld,
         final WatchListener listener,
-        final Executor threads)
+        final Executor threads,
+        final ByteBudget budget)
     {
+        memory = budget.newShare();
         this.range = range;
         next = fromRevision;
         this.hasOld = hasOld;
@@ -193,6 +198,7 @@ public final class Watch implements AutoCloseable
         {
             waiting.add(call);
             waitingBytes += call.bytes;
+            memory.overdraw(call.bytes);
             if (isRunning)
             {
                 return;
@@ -217,6 +223,7 @@ public final class Watch implements AutoCloseable
                 {
                     delivering = call.revision;
                     waitingBytes -= call.bytes;
+                    memory.release(call.bytes);
                 }
                 if (hasSpace(2))
                 {
@@ -255,10 +262,10 @@ public final class Watch implements AutoCloseable
         }
     }
 
-    /** Whether less than {@code 1 / part} of the queue is in use. */
+    /** Whether less than {@code 1 / part} of the queue is in use, and the store has memory for more. */
     private boolean hasSpace(final int part)
     {
-        return waiting.size() < MAX_WAITING / part && waitingBytes < MAX_WAITING_BYTES / part;
+        return waiting.size() < MAX_WAITING / part && waitingBytes < MAX_WAITING_BYTES / part && memory.hasSpaceFor(0);
     }
 
     /** Returns true if the queue has space. Otherwise runs the callback once the queue is half empty. */

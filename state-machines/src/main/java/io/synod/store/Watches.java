@@ -12,7 +12,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import io.synod.Consistency;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.support.ByteBudget;
 import io.synod.support.Causes;
+import io.synod.support.QueueMemory;
 
 /**
  * The watches of a store. Watches that are caught up poll the store with one shared query. A watch that starts in the
@@ -28,6 +30,7 @@ final class Watches implements AutoCloseable
     private final WatchGroup upToDate;
     private final Set<Watch> open = ConcurrentHashMap.newKeySet();
     private final Queue<Watch> ended = new ConcurrentLinkedQueue<>();
+    private final ByteBudget memory = new ByteBudget(QueueMemory.bytes());
     private volatile boolean isClosed;
 
     Watches(final StoreLog log, final StoreThreads threads)
@@ -50,7 +53,7 @@ final class Watches implements AutoCloseable
         {
             throw new SynodException(Reason.CLOSED, "the store is closed");
         }
-        final Watch watch = new Watch(range, fromRevision, hasOld, listener, threads.listeners());
+        final Watch watch = new Watch(range, fromRevision, hasOld, listener, threads.listeners(), memory);
         open.add(watch);
         Futures.then(watch.end(), Runnable::run, (nothing, ex) ->
         {

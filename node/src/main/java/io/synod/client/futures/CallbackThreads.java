@@ -12,6 +12,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 
+import io.synod.support.Daemon;
+
 /**
  * Runs the callbacks of futures on one daemon thread, in the order in which the futures got their results. If a
  * callback takes longer than {@link #SLOW_CALLBACK_MS}, another thread continues with the next ones, up to {@link
@@ -163,7 +165,7 @@ final class CallbackThreads implements Callbacks
 
         private Worker()
         {
-            super("synod-callbacks");
+            super(Daemon.CALLBACKS);
             setDaemon(true);
         }
 
