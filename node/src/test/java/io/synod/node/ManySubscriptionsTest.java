@@ -10,8 +10,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -52,12 +54,15 @@ final class ManySubscriptionsTest
 {
     private static final String LOG = "billing/eu";
     private static final int MEMBERS = 3;
-    /** The main log's commands after the third have this length. The others are short, because encryption is slow. */
+    /** The commands after the third of each log have this length. */
     private static final int LONG = 60_000;
+    private static final int LISTENERS = 10;
+    private static final int COMMANDS_PER_ROUND = 50;
 
     @TempDir
     private Path directory;
     private final List<SynodClient> clients = new ArrayList<>();
+    private final Map<String, Long> payloads = new ConcurrentHashMap<>();
     private Credentials credentials;
     private TestCluster cluster;
     private volatile boolean isLossy;
@@ -73,7 +78,7 @@ final class ManySubscriptionsTest
         credentials = new Credentials(directory);
         cluster = new TestCluster(directory, MEMBERS, null, config -> credentials.setup(config.withTransport(
             config.transport().withDriverDirectory(driverOf(config.memberId()).toString())))
-            .with(NodeOptions.NAMED_LOGS, true).with(NodeOptions.SESSION_TIMEOUT, Bus.LONG.toNanos()));
+            .with(NodeOptions.NAMED_LOGS, true));
         Bus.get(cluster.node(0).logs().create(LOG, LogOptions.defaults()));
     }
 
@@ -99,35 +104,42 @@ final class ManySubscriptionsTest
         return client;
     }
 
-    /** Appends commands that end with their sequences. */
-    private static CompletableFuture<Void> append(final OrderedLog log, final long first, final long last)
+    /** Appends commands that end with the numbers from {@code first} to {@code last}. */
+    private CompletableFuture<Void> append(final OrderedLog log, final long first, final long last)
         throws InterruptedException
     {
-        final List<CompletableFuture<Long>> all = new ArrayList<>();
-        for (long sequence = first; sequence <= last; sequence++)
+        final List<CompletableFuture<Void>> all = new ArrayList<>();
+        for (long number = first; number <= last; number++)
         {
-            final int length = log instanceof SynodClient && sequence > 3 ? LONG : 100;
-            all.add(log.append(ByteBuffer.allocate(length).putLong(length - 8, sequence).array()));
+            final long payload = number;
+            final int length = number > 3 ? LONG : 100;
+            all.add(log.append(ByteBuffer.allocate(length).putLong(length - 8, payload).array())
+                .thenAccept(sequence -> agree(log, sequence, payload)));
         }
-
         return CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new));
     }
 
-    private static CommandHandler checked()
+    /** The append that has returned a sequence and all readers of it must see one payload, whoever is first. */
+    private void agree(final OrderedLog log, final long sequence, final long payload)
+    {
+        final String command = "command " + sequence + " of " + log.logName();
+        assertEquals(payloads.computeIfAbsent(command, key -> payload), payload, command);
+    }
+
+    private CommandHandler checked(final OrderedLog log)
     {
         final AtomicLong last = new AtomicLong();
-
         return (sequence, timeNs, sessionId, buffer, offset, length) ->
         {
             assertEquals(last.incrementAndGet(), sequence);
-            assertEquals(sequence, buffer.getLong(offset + length - 8, ByteOrder.BIG_ENDIAN));
+            agree(log, sequence, buffer.getLong(offset + length - 8, ByteOrder.BIG_ENDIAN));
         };
     }
 
-    private static List<Listener> listen(final OrderedLog... logs)
+    private List<Listener> listen(final OrderedLog... logs)
     {
-        return Stream.of(logs)
-            .flatMap(log -> Stream.generate(() -> log.listen(Start.sequence(1), checked())).limit(4)).toList();
+        return Stream.of(logs).flatMap(log ->
+            Stream.generate(() -> log.listen(Start.sequence(1), checked(log))).limit(LISTENERS)).toList();
     }
 
     private static void awaitHandled(final List<Listener> listeners, final long sequence) throws InterruptedException
@@ -162,7 +174,7 @@ final class ManySubscriptionsTest
         final List<Listener> listeners = listen(auditor, auditor.log(LOG), billing.log(LOG));
         final List<Listener> revoked = listen(former, former.log(LOG));
         final List<Subscription> stalled =
-            List.of(auditor.subscribe(1, checked()), billing.log(LOG).subscribe(1, checked()));
+            List.of(auditor.subscribe(1, checked(auditor)), billing.log(LOG).subscribe(1, checked(billing.log(LOG))));
         Bus.get(CompletableFuture.allOf(append(writer, 1, 1), append(writer.log(LOG), 1, 1)));
         awaitHandled(revoked, 1);
 
@@ -172,14 +184,15 @@ final class ManySubscriptionsTest
         KeyFile.withdraw(credentials.clusterFile, "former");
         TestCluster.await("no member serves it", () -> revoked.stream().noneMatch(Listener::isServed));
 
-        // The main log's commands exceed its ring, so the stalled subscription falls out.
+        // The commands exceed the rings, so the stalled subscriptions fall out.
         long last = 1;
         isLossy = true;
         for (int member = 0; member < MEMBERS; member++)
         {
             final CompletableFuture<Void> appended = CompletableFuture.allOf(
-                append(writer, last + 1, last + 25), append(writer.log(LOG), last + 1, last + 25));
-            last += 25;
+                append(writer, last + 1, last + COMMANDS_PER_ROUND),
+                append(writer.log(LOG), last + 1, last + COMMANDS_PER_ROUND));
+            last += COMMANDS_PER_ROUND;
             cluster.stop(member);
             Bus.get(appended);
             awaitHandled(listeners, last);
@@ -226,7 +239,7 @@ final class ManySubscriptionsTest
         {
             for (final OrderedLog log : logs)
             {
-                try (Subscription subscription = log.subscribe(1, checked()))
+                try (Subscription subscription = log.subscribe(1, checked(log)))
                 {
                     read(subscription, 1 + round % 3);
                     opened.addAll(streamFiles());
@@ -250,7 +263,7 @@ final class ManySubscriptionsTest
         {
             Bus.get(append(log, 1, 2));
             final List<Appender> appenders = Stream.generate(log::newAppender).limit(count).toList();
-            IntStream.range(0, count).forEach(i -> named.add(log.subscribe("reader" + i, 1, checked())));
+            IntStream.range(0, count).forEach(i -> named.add(log.subscribe("reader" + i, 1, checked(log))));
             TestCluster.await("sessions", () -> appenders.stream().allMatch(Appender::isConnected));
         }
         for (final Subscription subscription : named)
