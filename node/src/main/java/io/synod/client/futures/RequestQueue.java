@@ -306,7 +306,8 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         {
             next = added.poll();
         }
-        while (next != null && trySend())
+        // A closing thread may have failed an earlier request already. Sending this one would then leave a gap.
+        while (next != null && !isClosed && trySend())
         {
             next = added.poll();
             workCount++;
