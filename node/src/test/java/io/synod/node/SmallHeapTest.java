@@ -81,9 +81,9 @@ final class SmallHeapTest
             {
                 switch (Use.valueOf(args[0]))
                 {
-                    case SLOW_CALLBACKS_OF_COMMANDS -> withSlowCallbacks(() -> client.submit(asking(MIB / 4)));
+                    case SLOW_CALLBACKS_OF_COMMANDS -> withSlowCallbacks(() -> client.submit(asking(MIB / 2)));
                     case SLOW_CALLBACKS_OF_QUERIES ->
-                        withSlowCallbacks(() -> client.query(asking(MIB / 4), Consistency.LINEARIZABLE));
+                        withSlowCallbacks(() -> client.query(asking(MIB / 2), Consistency.LINEARIZABLE));
                     case CALLBACKS_THAT_WAIT -> waitInCallbacks(client);
                     case A_CALLBACK_THAT_APPENDS -> appendInCallback(client);
                     case MANY_PRODUCERS -> useManyProducers(client);
@@ -138,8 +138,8 @@ final class SmallHeapTest
     /** The first callbacks block until several threads have taken over, which takes seconds. */
     private static void withSlowCallbacks(final Callable<CompletableFuture<byte[]>> request) throws Exception
     {
-        final CountDownLatch started = new CountDownLatch(15);
-        awaitCallbacks(400, request, () ->
+        final CountDownLatch started = new CountDownLatch(25);
+        awaitCallbacks(200, request, () ->
         {
             started.countDown();
             TestCluster.await(started);
