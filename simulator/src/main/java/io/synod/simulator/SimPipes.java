@@ -58,11 +58,23 @@ final class SimPipes extends SimPart
         private long sentNs;
         private long arrivesNs;
         private boolean hasCarriedAccepts;
+        /** Whether a bulk frame has been held back since the last one entered a stream without a backlog. */
+        private boolean hasBulkWaited;
 
         Pipe(final long oneWayNs, final long nsPerByte)
         {
             this.oneWayNs = oneWayNs;
             this.nsPerByte = nsPerByte;
+        }
+
+        /** Asks the pacer, and checks that bulk frames share a busy stream only with accepts that they waited for. */
+        boolean allowsBulk(final long unsentBytes)
+        {
+            final boolean isAllowed = pacer.allows(unsentBytes, 1e9 / nsPerByte);
+            Violation.check(!isAllowed || hasBulkWaited || unsentBytes <= MAX_BULK_BACKLOG, "V13",
+                "a bulk frame is queued behind {} bytes without having waited", unsentBytes);
+            hasBulkWaited = !isAllowed || hasBulkWaited && unsentBytes > 0;
+            return isAllowed;
         }
     }
 
@@ -107,7 +119,7 @@ final class SimPipes extends SimPart
         final boolean isBypassing = templateId == HeartbeatDecoder.TEMPLATE_ID && hasBypass;
         final long unsentBytes = (pipe.sentNs - nowNs) / pipe.nsPerByte;
         if (isDown[to] || !isBypassing && unsentBytes > QUEUE_LENGTH ||
-            BulkPacer.isBulk(templateId) && !pipe.pacer.allows(unsentBytes, 1e9 / pipe.nsPerByte))
+            BulkPacer.isBulk(templateId) && !pipe.allowsBulk(unsentBytes))
         {
             return false;
         }

@@ -4,6 +4,7 @@ package io.synod.simulator;
 import java.util.List;
 import java.util.Random;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -60,6 +61,7 @@ final class SimSnapshots extends SimPart
     private SnapshotAdapter adapter;
     private SnapshotStore store;
     private SnapshotMailbox mailbox;
+    private UnaryOperator<LogState> onLoad = UnaryOperator.identity();
 
     /** The retention limits that an operator has set while the member ran; null if there are none. */
     private RetentionSteps.Limits altered;
@@ -113,7 +115,13 @@ final class SimSnapshots extends SimPart
 
     LogState newestThrough(final long slot)
     {
-        return SnapshotSections.newestLog(store, 1, slot);
+        return onLoad.apply(SnapshotSections.newestLog(store, 1, slot));
+    }
+
+    /** Converts the snapshots from which the member starts, as if another release had written them. */
+    void loadAs(final UnaryOperator<LogState> conversion)
+    {
+        onLoad = conversion;
     }
 
     SnapshotStore store()

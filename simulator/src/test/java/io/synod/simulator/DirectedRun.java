@@ -33,6 +33,7 @@ final class DirectedRun
     {
         cluster = new SimCluster(new SimOptions(seed, Membership.ofVoters(voters), Timing.defaults(), limits, 0, 0, 0,
             0, MS, 0, MS / 2, clients, 0, 0, 0, 0, 1, 0, disks, false), null, null);
+        cluster.network.measure();
     }
 
     /** Limits for short commands, with the default number of slots between decided marks. */
@@ -55,8 +56,11 @@ final class DirectedRun
 
     SimReport play(final Consumer<DirectedRun> script)
     {
-        // Otherwise the applications release commands, at random times.
-        cluster.clients.releases.finish();
+        if (cluster.options.clients().appenders() == 0)
+        {
+            // Otherwise positions are saved and commands are released, at random times.
+            cluster.clients.finish();
+        }
         return SimRun.report(cluster, SimRun.failureOf(() -> script.accept(this)), false);
     }
 
@@ -121,6 +125,11 @@ final class DirectedRun
             propose(awaitLeader(), 1);
         }
         awaitLeader();
+    }
+
+    void campaign(final SimMember member)
+    {
+        member.input(() -> member.replica().campaign());
     }
 
     /** Cuts or restores all links of a member. */

@@ -8,6 +8,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 import io.synod.simulator.FullDiskRuns;
+import io.synod.simulator.OldSnapshotsRun;
+import io.synod.simulator.ReturningPeerRun;
+import io.synod.simulator.SnapshotRuns;
 
 /** Breaks rules that random schedules rarely reach. Each has a directed run, whose first seed must kill the mutant. */
 @Tag("once")
@@ -15,19 +18,42 @@ import io.synod.simulator.FullDiskRuns;
 final class DirectedMutantTest
 {
     private static final String MARKS = "replica/DecidedMarks.java";
+    private static final String CURSOR = "role/PeerCursor.java";
+
+    private static final List<MutantGroup> GROUPS = List.of(
+        group(FullDiskRuns.RepeatedCrashes.class,
+            Mutant.of("Slots that a restart has decided again wait for a regular mark", "10, V2", MARKS,
+                " || markedThrough < foundThrough", "")),
+        group(FullDiskRuns.CrashAfterBurst.class,
+            Mutant.of("The last slots on a full disk wait for a regular mark", "10, V2", MARKS,
+                "space.isLacking() || ", ""),
+            Mutant.of("Decided marks may not use the change reserve", "10, V2", "journal/JournalTail.java",
+                "reserveLength > limit;", "reserveLength + changeReserve(0) > limit;")),
+        group(SnapshotRuns.PromisesFillDisk.class,
+            Mutant.of("Promises use up the space for the mark of a snapshot", "11 V2", "journal/JournalTail.java",
+                "return ensureSpace(recordLength, reserveLength / SNAPSHOT_PART);",
+                "return ensureSpace(recordLength, 0);")),
+        group(SnapshotRuns.CrashAfterInstall.class,
+            Mutant.of("A snapshot leaves the chain's first slot where it was", "2; SnapDrops", "role/Acceptor.java",
+                "journal.dropThrough(slot);\n        chainFrom = Math.max(chainFrom, slot + 1);",
+                "journal.dropThrough(slot);")),
+        group(SnapshotRuns.TruncationAfterPromise.class,
+            Mutant.of("A peer that has truncated a value is never sent its body", "4.1, V2", CURSOR,
+                "needsBodies |= wanted == expectedSlot;", "")),
+        group(ReturningPeerRun.class,
+            Mutant.of("Slots that a returning peer has fetched count as proof of its stream", "13, V9", CURSOR,
+                "wasDown = isInDoubt;", "wasDown = false;")
+                .and("return wasDown && !isDown && ", "return wasDown && isDown && !isDown && "),
+            Mutant.of("A former leader's fills flood the stream", "13, V13", "transport/BulkPacer.java",
+                " && isWaiting)", ")")),
+        group(OldSnapshotsRun.class,
+            Mutant.of("A closing session counts only the requests whose sequences are remembered", "I13",
+                "session/ProducerTable.java", "recent.skip(forgotten);", "")));
 
     @TestFactory
     List<DynamicTest> killsEveryMutant()
     {
-        return MutantSuite.of(getClass(),
-            group(FullDiskRuns.RepeatedCrashes.class,
-                Mutant.of("Slots that a restart has decided again wait for a regular mark", "10, V2", MARKS,
-                    " || markedThrough < foundThrough", "")),
-            group(FullDiskRuns.CrashAfterBurst.class,
-                Mutant.of("The last slots on a full disk wait for a regular mark", "10, V2", MARKS,
-                    "space.isLacking() || ", ""),
-                Mutant.of("Decided marks may not use the change reserve", "10, V2", "journal/JournalTail.java",
-                    "reserveLength > limit;", "reserveLength + changeReserve(0) > limit;")));
+        return MutantSuite.of(getClass(), GROUPS.toArray(MutantGroup[]::new));
     }
 
     private static MutantGroup group(final Class<?> run, final Mutant... mutants)

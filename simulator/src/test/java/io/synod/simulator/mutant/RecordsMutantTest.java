@@ -36,8 +36,6 @@ final class RecordsMutantTest
     private static final List<Mutant> SEQUENCES = List.of(
         Mutant.of("A session's ring overwrites a producer's sequences", STATE, "session/SessionTable.java",
             "producers.saveSequences(this, i);", ""),
-        Mutant.of("A closing session counts only the requests whose sequences are remembered", STATE,
-            "session/ProducerTable.java", "recent.skip(forgotten);", ""),
         Mutant.of("A snapshot loses the runs", STATE, "session/ProducerTable.java",
             "runsBySession.put(row.sessionId, earlier.state.recent());", ""),
         Mutant.of("A new leader starts without the runs", STATE, "session/ProducerTable.java",
