@@ -32,7 +32,12 @@ public final class RawKafka implements AutoCloseable
     /** Connects to a loopback port. */
     public RawKafka(final int port) throws IOException
     {
-        socket = new Socket(InetAddress.getLoopbackAddress(), port);
+        this(new Socket(InetAddress.getLoopbackAddress(), port));
+    }
+
+    public RawKafka(final Socket socket) throws IOException
+    {
+        this.socket = socket;
         socket.setSoTimeout(TIMEOUT_MS);
         socket.setTcpNoDelay(true);
         in = new DataInputStream(socket.getInputStream());
@@ -52,7 +57,7 @@ public final class RawKafka implements AutoCloseable
     }
 
     /** Sends the requests in one write. After separate writes, TCP may hold some back until the gateway has read. */
-    void sendAtOnce(final List<? extends ApiMessage> requests, final int version) throws IOException
+    public void sendAtOnce(final List<? extends ApiMessage> requests, final int version) throws IOException
     {
         final ByteArrayOutputStream frames = new ByteArrayOutputStream();
         requests.forEach(request -> frames.writeBytes(frameOf(request, version)));

@@ -17,9 +17,13 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.ChannelOutputShutdownEvent;
+import io.netty.channel.socket.DuplexChannel;
 import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 import io.synod.kafka.protocol.Apis;
+import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.kafka.protocol.MemoryBudget;
 import io.synod.kafka.protocol.Session;
 import io.synod.kafka.protocol.Traffic;
@@ -28,9 +32,15 @@ import io.synod.support.BackgroundLog;
 /**
  * Runs the requests of one client, and sends the responses in the same order. It stops reading while earlier requests
  * are waiting, and closes the connection if the client stalls. All methods run on the channel's event loop.
+ * <p>
+ * A producer with acks=0 never resends. So once responses cannot be sent, the connection still runs all requests up to
+ * the end of its input, and it logs a warning whenever such records may be lost.
  */
 final class Connection extends ChannelInboundHandlerAdapter
 {
+    /** The event that closes a connection because the gateway stops. */
+    static final Object STOP = new Object();
+
     private static final int MAX_IN_FLIGHT = 16;
     /** A throttled connection checks this often whether the limits have changed. */
     private static final long MAX_THROTTLE_NS = TimeUnit.SECONDS.toNanos(1);
@@ -42,16 +52,18 @@ final class Connection extends ChannelInboundHandlerAdapter
     private final Apis apis;
     private final Traffic traffic;
     private final RequestMemory requestMemory;
-    private final MemoryBudget responseMemory;
+    private final ResponseSender responses;
     private final long stallNs;
     private final FrameReader frames;
     private final Deque<Exchange> inFlight = new ArrayDeque<>();
     private final Future<?> watchdog;
     /** When the latest request started or, if one is only partly received, when the wait for its rest began. */
     private long readNs = System.nanoTime();
-    /** When the gateway began to send the oldest unsent response. */
-    private long writeNs;
-    private int unsent;
+    /** When the gateway shut down its output to make the client reconnect; 0 if it has not. */
+    private long hangUpNs;
+    /** Whether the latest Produce request expected a response, so that the client notices what is lost. */
+    private boolean wantsAcks;
+    private boolean hasReportedLoss;
     private boolean awaitsClient;
     private boolean awaitsThrottle;
     private boolean isAdvancing;
@@ -67,8 +79,8 @@ final class Connection extends ChannelInboundHandlerAdapter
             reason -> channel.eventLoop().execute(() -> fail(Level.WARNING, reason)));
         this.apis = apis;
         this.requestMemory = requestMemory;
-        this.responseMemory = responseMemory;
         stallNs = stallLimit.toNanos();
+        responses = new ResponseSender(channel, responseMemory, stallNs / 2, this::mayLoseRecords);
         frames = new FrameReader(requestMemory, channel.eventLoop(), this::advance);
         watchdog = channel.eventLoop()
             .scheduleWithFixedDelay(this::checkProgress, stallNs / 4, stallNs / 4, TimeUnit.NANOSECONDS);
@@ -93,6 +105,7 @@ final class Connection extends ChannelInboundHandlerAdapter
         {
             if (!hasFailed)
             {
+                responses.onRead(bytes.readableBytes());
                 frames.add(bytes);
             }
         }
@@ -119,6 +132,21 @@ final class Connection extends ChannelInboundHandlerAdapter
         watchdog.cancel(false);
         session.closed().complete(null);
         advance();
+    }
+
+    @Override
+    public void userEventTriggered(final ChannelHandlerContext context, final Object event)
+    {
+        if (event == STOP)
+        {
+            fail(Level.DEBUG, "the gateway stops");
+        }
+        else if (event instanceof ChannelOutputShutdownEvent)
+        {
+            // A write has failed, or the gateway has hung up. The socket may still hold requests.
+            session.closed().complete(null);
+            advance();
+        }
     }
 
     @Override
@@ -167,52 +195,91 @@ final class Connection extends ChannelInboundHandlerAdapter
     private void respond()
     {
         boolean hasWritten = false;
+        boolean mayWait = true;
         while (!inFlight.isEmpty() && inFlight.peek().isDone())
         {
             final Exchange exchange = inFlight.remove();
             requestMemory.release(exchange.requestLength());
-            final ByteBuf response;
-            try
-            {
-                response = hasFailed ? null : exchange.serialize(channel.alloc());
-            }
-            finally
-            {
-                exchange.release();
-            }
+            final ByteBuf response = responseTo(exchange);
             if (response != null)
             {
-                write(response);
+                responses.add(response);
                 hasWritten = true;
+                mayWait &= exchange.key() == ApiKeys.METADATA;
             }
         }
-        if (hasWritten)
+        if (hasWritten && mayWait && !wantsAcks)
         {
-            channel.flush();
+            responses.flushWhenCaughtUp();
+        }
+        else if (hasWritten)
+        {
+            responses.flush();
         }
     }
 
-    private void write(final ByteBuf response)
+    /** Returns null if no response is to be sent. */
+    private ByteBuf responseTo(final Exchange exchange)
     {
-        final int length = response.readableBytes();
-        responseMemory.take(length);
-        if (unsent++ == 0)
+        try
         {
-            writeNs = System.nanoTime();
+            return hasFailed ? null : exchange.serialize(channel.alloc());
         }
-        channel.write(response).addListener(sent ->
+        catch (final CompletionException ex)
         {
-            responseMemory.release(length);
-            unsent--;
-            writeNs = System.nanoTime();
-        });
+            if (exchange.key() == ApiKeys.PRODUCE)
+            {
+                traffic.onErrors(ApiKeys.PRODUCE, KafkaErrors.of(ex), 1);
+                reportLoss("could not store records that " + session.remote() + " has sent with acks=0: " +
+                    KafkaErrors.messageOf(ex));
+            }
+            else if (!session.isAdmitted() || !mayLoseRecords())
+            {
+                throw ex;
+            }
+            hangUp();
+            return null;
+        }
+        finally
+        {
+            exchange.release();
+        }
+    }
+
+    /** Whether a Produce request is unfinished, and the client may not be waiting for its response. */
+    private boolean mayLoseRecords()
+    {
+        return !wantsAcks &&
+            (frames.hasProduce() || inFlight.stream().anyMatch(exchange -> exchange.key() == ApiKeys.PRODUCE));
+    }
+
+    /** Makes the client reconnect and look the leaders up again. Unlike closing, this keeps what it has sent. */
+    private void hangUp()
+    {
+        if (!session.closed().isDone())
+        {
+            hangUpNs = System.nanoTime();
+            session.closed().complete(null);
+            responses.flush();
+            final Future<?> unused = channel instanceof DuplexChannel tcp ? tcp.shutdownOutput() : channel.close();
+        }
+    }
+
+    /** Logs only the first loss, because all requests that follow it may fail too. */
+    private void reportLoss(final String event)
+    {
+        if (!hasReportedLoss)
+        {
+            hasReportedLoss = true;
+            log(Level.WARNING, event);
+        }
     }
 
     private boolean startNext()
     {
         final ByteBuffer frame = hasFailed || isThrottled() || exceedsItsShare() ?
             null : frames.peek(inFlight.isEmpty(), session.isAdmitted());
-        if (frame == null || (channel.isActive() && !channel.isWritable()))
+        if (frame == null || (!session.closed().isDone() && !channel.isWritable()))
         {
             return false;
         }
@@ -226,6 +293,11 @@ final class Connection extends ChannelInboundHandlerAdapter
         frames.remove();
         inFlight.add(exchange);
         readNs = System.nanoTime();
+        if (exchange.key() == ApiKeys.PRODUCE)
+        {
+            wantsAcks = exchange.wantsAcks();
+            responses.onProduce(wantsAcks);
+        }
         if (!done.isDone())
         {
             final Future<?> unused = done.whenCompleteAsync((response, ex) -> advance(), channel.eventLoop());
@@ -264,7 +336,16 @@ final class Connection extends ChannelInboundHandlerAdapter
         awaitsClient = frames.awaitsClient();
         if (awaitsClient && !channel.isActive())
         {
+            if (!wantsAcks && frames.hasProduce())
+            {
+                reportLoss("has received only part of a Produce request, because the connection from " +
+                    session.remote() + " has closed. With acks=0, that request and any later ones are lost");
+            }
             frames.discard();
+        }
+        if (!frames.canAcceptMore())
+        {
+            responses.onPaused();
         }
         channel.config().setAutoRead(frames.canAcceptMore());
     }
@@ -276,9 +357,13 @@ final class Connection extends ChannelInboundHandlerAdapter
         {
             fail(Level.WARNING, "it has not finished its request in time");
         }
-        else if (unsent > 0 && nowNs - writeNs > stallNs)
+        else if (responses.hasWaited(stallNs))
         {
             fail(Level.WARNING, "it has not read a response in time");
+        }
+        else if (hangUpNs != 0 && nowNs - hangUpNs > stallNs)
+        {
+            fail(Level.WARNING, "it has not reconnected after a failed request");
         }
         else if (inFlight.isEmpty() && !frames.awaitsMemory() && nowNs - readNs > IDLE_NS)
         {
@@ -295,10 +380,17 @@ final class Connection extends ChannelInboundHandlerAdapter
             {
                 traffic.onDrop();
             }
+            final boolean isLoss = mayLoseRecords();
             frames.discard();
-            BackgroundLog.log(level, "the Kafka gateway closes the connection from " +
-                session.remote() + ": " + cause.replaceAll("\\p{Cntrl}", "?"), null);
+            log(isLoss ? Level.WARNING : level, "closes the connection from " + session.remote() + ": " + cause +
+                (isLoss ? ". If it uses acks=0, its last records may be lost" : ""));
+            responses.flush();
             final Future<?> unused = channel.close();
         }
+    }
+
+    private static void log(final Level level, final String event)
+    {
+        BackgroundLog.log(level, "the Kafka gateway " + event.replaceAll("\\p{Cntrl}", "?"), null);
     }
 }

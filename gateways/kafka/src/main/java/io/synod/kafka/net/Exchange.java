@@ -48,6 +48,7 @@ final class Exchange
     private final int correlationId;
     private final int requestLength;
     private short version;
+    private boolean wantsAcks;
     private CompletableFuture<? extends ApiMessage> response;
 
     /**
@@ -75,6 +76,17 @@ final class Exchange
     boolean mayOverlap()
     {
         return api.key() == ApiKeys.PRODUCE;
+    }
+
+    ApiKeys key()
+    {
+        return api.key();
+    }
+
+    /** Whether this is a Produce request that has started, and expects a response. */
+    boolean wantsAcks()
+    {
+        return wantsAcks;
     }
 
     int requestLength()
@@ -118,6 +130,7 @@ final class Exchange
         final String clientId = Objects.requireNonNullElse(RequestHeader.parse(frame).clientId(), "");
         final AbstractRequest request =
             AbstractRequest.parseRequest(api.key(), version, new ByteBufferAccessor(frame)).request;
+        wantsAcks = request instanceof ProduceRequest produce && produce.acks() != 0;
         response = Futures.attempt(() -> api.handler().handle(new Request<>(request.data(), version, clientId, session))
             .thenApply(ApiMessage.class::cast)).exceptionally(failure -> errorResponse(request, failure));
         return response;
@@ -145,7 +158,7 @@ final class Exchange
             request.getErrorResponse(KafkaErrors.of(failure).exception(KafkaErrors.messageOf(failure)));
         if (error == null)
         {
-            // A producer with acks=0 gets no response. Close its connection, which makes it look the leaders up again.
+            // A producer with acks=0 gets no response. End its connection, which makes it look the leaders up again.
             throw new CompletionException(failure);
         }
         return error.data();

@@ -122,6 +122,25 @@ final class FrameReader
             input.getShort(input.readerIndex() + Integer.BYTES) == ApiKeys.PRODUCE.id;
     }
 
+    /** Whether the beginning of a Produce request has been read, and that request has not been removed yet. */
+    boolean hasProduce()
+    {
+        if (frame != null && frame.getShort(0) == ApiKeys.PRODUCE.id)
+        {
+            return true;
+        }
+        long index = (long)input.readerIndex() + (frame == null ? 0 : frame.remaining());
+        while (index + Integer.BYTES + Short.BYTES <= input.writerIndex())
+        {
+            if (input.getShort((int)index + Integer.BYTES) == ApiKeys.PRODUCE.id)
+            {
+                return true;
+            }
+            index += Integer.BYTES + input.getUnsignedInt((int)index);
+        }
+        return false;
+    }
+
     /** Removes the request that {@link #peek} returned. The caller releases its memory. */
     void remove()
     {

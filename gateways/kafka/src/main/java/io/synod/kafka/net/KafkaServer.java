@@ -62,6 +62,8 @@ public final class KafkaServer implements AutoCloseable
         final ChannelFuture bound = new ServerBootstrap().group(threads.loops())
             .channel(ConnectionThreads.channelType()).option(ChannelOption.AUTO_READ, false)
             .option(ChannelOption.SO_REUSEADDR, true).childOption(ChannelOption.TCP_NODELAY, true)
+            // A failed write must not close the socket, which may still hold requests.
+            .childOption(ChannelOption.AUTO_CLOSE, false)
             .childOption(ChannelOption.SO_KEEPALIVE, true).childHandler(new Acceptor()).bind(address)
             .awaitUninterruptibly();
         if (!bound.isSuccess())
@@ -105,6 +107,7 @@ public final class KafkaServer implements AutoCloseable
     @Override
     public void close()
     {
+        channels.forEach(channel -> channel.pipeline().fireUserEventTriggered(Connection.STOP));
         channels.close().awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
         threads.close();
     }

@@ -74,6 +74,17 @@ public final class ProduceApi implements AutoCloseable
             return Interruptions.Mark.of(topic, data.index(), data.records());
         }
 
+        /** Throws the failure of this finished part, with the partition's name. */
+        void requireStored()
+        {
+            final Throwable failure = offset.handle((stored, ex) -> ex).join();
+            if (failure != null)
+            {
+                throw KafkaErrors.of(failure).exception(
+                    topic + "/" + data.index() + ": " + KafkaErrors.messageOf(failure));
+            }
+        }
+
         Partition partitionOrNull()
         {
             return partition.isDone() && !partition.isCompletedExceptionally() ? partition.join() : null;
@@ -136,7 +147,11 @@ public final class ProduceApi implements AutoCloseable
             CompletableFuture.allOf(parts.stream().map(Part::offset).toArray(CompletableFuture[]::new));
         if (data.acks() == 0)
         {
-            return finished.thenApply(done -> null);
+            return finished.handle((done, ex) ->
+            {
+                parts.forEach(Part::requireStored);
+                return null;
+            });
         }
         // The timeout starts when the last batch has its memory, because a timeout makes the client resend.
         pipeline.add(CompletableFuture.completedFuture(null), () -> startTimeout(finished, data.timeoutMs()));
