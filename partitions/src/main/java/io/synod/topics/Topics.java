@@ -125,7 +125,8 @@ public final class Topics
                 "a topic has no single leader: create it without one, and set it for a partition with NamedLogs.alter");
         }
         final LogOptions stored = Compaction.isOn(options) ? Compaction.on(options) : options;
-        final LogOptions firstOptions = TopicLogs.firstOptions(TopicLogs.withoutCounts(stored), partitions);
+        final LogOptions firstOptions =
+            TopicLogs.withAtomicBatches(TopicLogs.firstOptions(TopicLogs.withoutCounts(stored), partitions));
         final TopicAssembly assembly = new TopicAssembly(logs, names);
         return new TopicSettings(assembly).checkNew(options, logs.list(names.prefix())).thenCompose(existing ->
         {

@@ -21,6 +21,7 @@ import io.synod.topics.Topics;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -111,6 +112,20 @@ class OtherClientsTest
         kcat(lines, "-P -t lines");
         assertEquals(lines, kcat(List.of(), "-C -t lines -e"));
         assertTrue(kcat(List.of(), "-L").containsAll(List.of(" 3 brokers:", "  topic \"lines\" with 1 partitions:")));
+    }
+
+    @Test
+    void kcatReportsABatchThatCannotBeAtomic() throws Exception
+    {
+        assumeTrue(works("kcat", "-V"), "needs kcat (Debian: kcat)");
+        final List<String> lines = IntStream.range(0, 30).mapToObj(index -> "x".repeat(100_000)).toList();
+        cluster.createTopic("huge", 1);
+
+        final String failure = assertThrows(AssertionError.class, () -> kcat(lines, "-P -t huge -X linger.ms=30000 " +
+            "-X batch.num.messages=30 -X batch.size=9000000 -X message.max.bytes=9000000")).getMessage();
+
+        assertTrue(failure.contains("Broker: Message size too large"), failure);
+        assertEquals(List.of(), kcat(List.of(), "-C -t huge -e"));
     }
 
     @Test

@@ -338,6 +338,60 @@ class RecordRequestsTest
         assertHas(values);
     }
 
+    @ParameterizedTest
+    @CsvSource({"30, 100000, true", "30, 100000, false", "90000, 1, true"})
+    void rejectsABatchThatFitsNoEntry(final int count, final int length, final boolean storesBatches) throws Exception
+    {
+        storeBatches(storesBatches);
+        assertEquals("0", send(idempotent(7, 0, 0, "a")));
+
+        assertEquals("MESSAGE_TOO_LARGE", send(batch(values(count, length))));
+        assertEquals("MESSAGE_TOO_LARGE", send(idempotent(7, 0, 1, values(count, length))));
+
+        assertEquals("1", send(idempotent(7, 0, 1, "b")));
+        assertEquals(List.of("0=a", "1=b"), Wire.readAll(raw, topic));
+    }
+
+    @Test
+    void dividesABatchThatFitsNoEntryInATopicOfAnEarlierRelease() throws Exception
+    {
+        cluster.node(0).logs().alter(topic + "/0", options -> options.withoutProperty("topic.atomic")).get();
+        cluster.awaitCatalog();
+
+        assertEquals("0", send(batch(values(30, 100_000))));
+        assertHas(values(30, 100_000));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2048000, MESSAGE_TOO_LARGE", "2048001, 0"})
+    void dividesABatchThatFitsNoEntryIfTheTopicAllowsLongerOnes(final String limit, final String result)
+        throws Exception
+    {
+        cluster.node(0).logs()
+            .alter(topic + "/0", options -> TopicLogs.withConfig(options, "max.message.bytes", limit)).get();
+        cluster.awaitCatalog();
+
+        assertEquals(result, send(batch(values(90_000, 1))));
+    }
+
+    @Test
+    void dividesABatchThatFitsNoEntryForAProducerWithoutAcks() throws Exception
+    {
+        raw.send(Wire.produce(topic, batch(values(30, 100_000))).setAcks((short)0), Wire.PRODUCE_VERSION);
+
+        assertEquals("30", send(batch("next")));
+    }
+
+    @Test
+    void dividesABatchThatFitsNoEntryForTheJavaProducer() throws Exception
+    {
+        raw.call(new ApiVersionsRequestData().setClientSoftwareName("apache-kafka-java").setClientSoftwareVersion("3"),
+            3, ApiVersionsResponseData.class);
+
+        assertEquals("0", send(batch(values(30, 100_000))));
+        assertHas(values(30, 100_000));
+    }
+
     private boolean hasNewFormats() throws Exception
     {
         return PartitionMarks.of(cluster.node(0).logs().find(topic + "/0").get().orElseThrow()).hasNewFormats();

@@ -39,6 +39,7 @@ public record TopicLogs(String topic)
     private static final String PARTITIONS = ReservedProperties.PARTITIONS;
     private static final String INITIAL_PARTITIONS = "topic.initialPartitions";
     private static final String TOPIC_ID = "topic.id";
+    private static final String ATOMIC = "topic.atomic";
     private static final String GROUPS = "/groups";
     private static final String FIRST = "/0";
     private static final int MAX_NAME_LENGTH = NamedLogs.MAX_NAME_LENGTH - GROUPS.length();
@@ -226,6 +227,17 @@ public record TopicLogs(String topic)
     public static LogOptions withBatches(final LogOptions options, final boolean isOn)
     {
         return options.withProperty(CONFIG + BATCHES, Boolean.toString(isOn));
+    }
+
+    /** Whether Kafka gateways reject a batch that they cannot store atomically. Topics of release 1.0.0 accept it. */
+    public static boolean hasAtomicBatches(final LogOptions options)
+    {
+        return options.property(ATOMIC).isPresent();
+    }
+
+    public static LogOptions withAtomicBatches(final LogOptions options)
+    {
+        return options.withProperty(ATOMIC, "true");
     }
 
     public static LogOptions withTopicId(final LogOptions options, final int topicId)

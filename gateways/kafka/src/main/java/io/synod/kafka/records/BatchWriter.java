@@ -49,7 +49,7 @@ final class BatchWriter
     /** The position of the epoch in a record number: see {@link #baseOf}. */
     private static final int EPOCH_SHIFT = 44;
 
-    private record Write(Batch batch, CompletableFuture<Long> offset)
+    private record Write(Batch batch, long maxLength, CompletableFuture<Long> offset)
     {
     }
 
@@ -205,8 +205,12 @@ final class BatchWriter
         return end != null || System.nanoTime() - progressNs > limitNs;
     }
 
-    /** Returns the offset of the batch's first record, or {@link #UNKNOWN_OFFSET}. */
-    synchronized CompletableFuture<Long> write(final Batch batch)
+    /**
+     * Returns the offset of the batch's first record, or {@link #UNKNOWN_OFFSET}.
+     *
+     * @param maxLength the stored length above which the batch is rejected instead of divided.
+     */
+    synchronized CompletableFuture<Long> write(final Batch batch, final long maxLength)
     {
         if (end != null)
         {
@@ -216,7 +220,7 @@ final class BatchWriter
         {
             progressNs = System.nanoTime();
         }
-        final Write write = new Write(batch, new CompletableFuture<>());
+        final Write write = new Write(batch, maxLength, new CompletableFuture<>());
         unfinished.add(write.offset);
         waiting.add(write);
         sendWaiting();
@@ -236,6 +240,13 @@ final class BatchWriter
                 unfinished.remove(write.offset);
                 write.offset.completeExceptionally(
                     (nextNumber == 1 ? Errors.UNKNOWN_PRODUCER_ID : Errors.OUT_OF_ORDER_SEQUENCE_NUMBER).exception());
+            }
+            else if (LongBatches.isTooLong(write.batch, number, nextNumber, write.maxLength))
+            {
+                unfinished.remove(write.offset);
+                write.offset.completeExceptionally(Errors.MESSAGE_TOO_LARGE.exception("the batch cannot be stored " +
+                    "atomically, because it takes more than " + write.maxLength + " bytes: send smaller batches, " +
+                    "or raise the topic's max.message.bytes above that to have them stored in parts"));
             }
             else
             {

@@ -125,7 +125,7 @@ final class BatchWriters implements AutoCloseable
             }
             if (old.epoch() == epoch && isSameTransaction)
             {
-                return old.write(batch);
+                return old.write(batch, submission.maxLength());
             }
         }
         if (old != null)
@@ -145,7 +145,7 @@ final class BatchWriters implements AutoCloseable
         count.incrementAndGet();
         writer.open(partition.log(), submission.leaderEpoch(), batch, producerExpiry,
             () -> leaders.isServedHere(partition.info()));
-        return writer.write(batch);
+        return writer.write(batch, submission.maxLength());
     }
 
     /** Frees a session for a new writer. A producer whose idle writer is ended gets a new one with its next batch. */

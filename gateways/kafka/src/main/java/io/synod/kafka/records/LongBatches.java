@@ -24,6 +24,10 @@ import io.synod.topics.format.StoredBatch;
  */
 final class LongBatches
 {
+    /** What an entry holds with the default limits. The default batches of clients are shorter. */
+    static final int DEFAULT_MAX_LENGTH = 2000 << 10;
+    static final long ANY_LENGTH = Long.MAX_VALUE;
+
     /** In an entry, each command has a header, and is padded to whole words. */
     private static final int HEADER_LENGTH = 24;
     /** Stands for a record that the log has. A log producer compares only the numbers of duplicates. */
@@ -37,6 +41,18 @@ final class LongBatches
     LongBatches(final BiFunction<Long, List<byte[]>, CompletableFuture<Long>> log)
     {
         this.log = log;
+    }
+
+    /** Whether to reject a batch. The error means that none of it is stored, so a batch that has begun is finished. */
+    static boolean isTooLong(final Batch batch, final long firstNumber, final long nextNumber, final long maxLength)
+    {
+        return batch.isSplit() && firstNumber == nextNumber && lengthOf(batch.entries()) > maxLength;
+    }
+
+    private static long lengthOf(final List<List<byte[]>> groups)
+    {
+        return groups.stream().flatMap(List::stream)
+            .mapToLong(each -> BitUtil.align(HEADER_LENGTH + each.length, Long.BYTES)).sum();
     }
 
     /** Appends the records that the log lacks, which has the numbers below {@code nextNumber}. */
@@ -59,14 +75,12 @@ final class LongBatches
         {
             return log.apply(number, groups.get(0));
         }
-        final List<byte[]> all = groups.stream().flatMap(List::stream).toList();
-        final long length =
-            all.stream().mapToLong(each -> BitUtil.align(HEADER_LENGTH + each.length, Long.BYTES)).sum();
+        final long length = lengthOf(groups);
         if (length >= rejectedLength)
         {
             return appendHalves(number, groups);
         }
-        return log.apply(number, all).exceptionallyCompose(failure ->
+        return log.apply(number, groups.stream().flatMap(List::stream).toList()).exceptionallyCompose(failure ->
         {
             if (KafkaErrors.reasonOf(failure) != Reason.TOO_LONG)
             {

@@ -41,6 +41,7 @@ import io.synod.role.Limits;
 import io.synod.spi.PartitionMarks;
 import io.synod.topics.compaction.Compaction;
 import io.synod.topics.format.LeaderEpochs;
+import io.synod.topics.format.TopicLogs;
 import io.synod.topics.format.TransactionTag;
 
 /** Serves Produce. Whatever {@code acks} is, a response means that a majority has the records. */
@@ -49,6 +50,7 @@ public final class ProduceApi implements AutoCloseable
     /** Later versions are not served, because they name topics by id. */
     private static final int MAX_VERSION = 12;
     private static final int MIN_VERSION = 3;
+    private static final String MAX_MESSAGE_BYTES = "max.message.bytes";
     /** The memory that is charged for a batch besides its records. It also bounds the number of busy writers. */
     private static final int BATCH_OVERHEAD = 2048;
     /**
@@ -101,6 +103,7 @@ public final class ProduceApi implements AutoCloseable
     private final BatchWriters writers;
     private final MemoryBudget memory;
     private final int defaultMaxBytes;
+    private final int maxAtomicLength;
 
     /**
      * {@code memory} is the budget for records that are not acknowledged yet. {@code memoryLoad} is its load, or that
@@ -121,6 +124,8 @@ public final class ProduceApi implements AutoCloseable
         taggedParser = new BatchParser(limits.maxCommandLength(), TransactionTag.LENGTH);
         writers = new BatchWriters(topics, leaders, producerExpiry, limits, memoryLoad);
         defaultMaxBytes = limits.maxCommandLength();
+        // Lowered limits must not make the default batches of clients fail.
+        maxAtomicLength = Math.max(limits.maxBatchLength(), LongBatches.DEFAULT_MAX_LENGTH);
     }
 
     public void addTo(final Apis apis)
@@ -271,7 +276,9 @@ public final class ProduceApi implements AutoCloseable
         memory.take(heapBytes);
         request.session().onHeld(heapBytes);
         request.session().onProduced(count, batch.heapBytes() - (long)count * OrderedLog.ATOMIC_COMMAND_OVERHEAD);
-        final Submission submission = new Submission(partition, epoch, batch, permit, isBehindFailure, isAbandoned);
+        final long maxLength = mayReject(request, isTransactional) ? maxLengthOf(options) : LongBatches.ANY_LENGTH;
+        final Submission submission = new Submission(
+            partition, epoch, batch, maxLength, permit, isBehindFailure, isAbandoned);
         return Futures.attempt(() -> writers.write(submission))
             .whenComplete((offset, ex) ->
             {
@@ -287,12 +294,30 @@ public final class ProduceApi implements AutoCloseable
     }
 
     /**
+     * A batch that fits no entry is rejected, unless that protects nobody. A transaction is atomic anyway. A producer
+     * without acks would not see the error. The Java producer would divide the batch itself, and older versions can
+     * then loop (KAFKA-8350), or return from {@code flush} too early (KAFKA-19479).
+     */
+    private static boolean mayReject(final Request<ProduceRequestData> request, final boolean isTransactional)
+    {
+        return !isTransactional && request.data().acks() != 0 && !request.session().isJavaClient();
+    }
+
+    /** Older topics accept any length, and so do those whose {@code max.message.bytes} exceeds an entry. */
+    private long maxLengthOf(final LogOptions options)
+    {
+        final int configured = TopicLogs.config(options, MAX_MESSAGE_BYTES).map(Integer::parseInt).orElse(0);
+        return TopicLogs.hasAtomicBatches(options) && configured <= maxAtomicLength ?
+            maxAtomicLength : LongBatches.ANY_LENGTH;
+    }
+
+    /**
      * Applies {@code max.message.bytes} to a batch as it was sent. The default applies only to batches with a large
      * record, because release 0.2.0 accepts all others.
      */
     private void checkSize(final Partition partition, final int bytes, final boolean hasLargeRecord)
     {
-        final int limit = topics.config(partition, "max.message.bytes").map(Integer::parseInt)
+        final int limit = topics.config(partition, MAX_MESSAGE_BYTES).map(Integer::parseInt)
             .orElse(hasLargeRecord ? defaultMaxBytes : Integer.MAX_VALUE);
         if (bytes > limit)
         {

@@ -10,17 +10,18 @@ import io.synod.kafka.transactions.Permit;
  * A batch on its way to a partition.
  *
  * @param leaderEpoch     the partition's current leader epoch.
+ * @param maxLength       the stored length above which the batch is rejected instead of divided.
  * @param permit          null unless the batch belongs to a transaction.
  * @param isBehindFailure whether the client may resend an earlier batch, so that this one must not start a producer.
  * @param isAbandoned     whether the client no longer waits for the batch, so that it must not be started.
  */
 record Submission(
-    Partition partition, int leaderEpoch, Batch batch, Permit permit, BooleanSupplier isBehindFailure,
+    Partition partition, int leaderEpoch, Batch batch, long maxLength, Permit permit, BooleanSupplier isBehindFailure,
     BooleanSupplier isAbandoned)
 {
     Submission with(final Batch other)
     {
-        return new Submission(partition, leaderEpoch, other, permit, isBehindFailure, isAbandoned);
+        return new Submission(partition, leaderEpoch, other, maxLength, permit, isBehindFailure, isAbandoned);
     }
 
     /** The number of the batch's transaction; 0 for none. */

@@ -17,6 +17,7 @@ import io.synod.failure.Reason;
 import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.testing.LocalCluster;
 
+import static io.synod.kafka.records.LongBatches.ANY_LENGTH;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -46,11 +47,11 @@ class BatchWriterTest
         {
             final OrderedLog log = cluster.node(0);
             final BatchWriter earlier = open(log, true);
-            assertEquals(0, earlier.write(PLAIN).get());
-            assertEquals(1, open(log, true).write(PLAIN).get());
+            assertEquals(0, earlier.write(PLAIN, ANY_LENGTH).get());
+            assertEquals(1, open(log, true).write(PLAIN, ANY_LENGTH).get());
 
-            assertEquals(Errors.NOT_LEADER_OR_FOLLOWER, errorOf(earlier.write(PLAIN)));
-            assertEquals(Errors.NOT_LEADER_OR_FOLLOWER, errorOf(open(log, false).write(PLAIN)));
+            assertEquals(Errors.NOT_LEADER_OR_FOLLOWER, errorOf(earlier.write(PLAIN, ANY_LENGTH)));
+            assertEquals(Errors.NOT_LEADER_OR_FOLLOWER, errorOf(open(log, false).write(PLAIN, ANY_LENGTH)));
             assertEquals(3, log.endSequence().get());
         }
     }
@@ -61,7 +62,7 @@ class BatchWriterTest
         final OrderedLog mixed = (OrderedLog)Proxy.newProxyInstance(
             getClass().getClassLoader(), new Class<?>[]{OrderedLog.class}, (proxy, method, arguments) ->
             CompletableFuture.failedFuture(new SynodException(Reason.UNSUPPORTED, "a member runs 0.1.0")));
-        assertEquals(Errors.NOT_ENOUGH_REPLICAS, errorOf(open(mixed, true).write(PLAIN)));
+        assertEquals(Errors.NOT_ENOUGH_REPLICAS, errorOf(open(mixed, true).write(PLAIN, ANY_LENGTH)));
     }
 
     @Test

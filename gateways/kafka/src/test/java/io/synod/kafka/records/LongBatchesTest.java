@@ -14,6 +14,7 @@ import io.synod.failure.Reason;
 import io.synod.simulator.mutant.TestScript;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A batch of four groups of ten records, in a log whose leader may accept less. */
@@ -86,6 +87,16 @@ public final class LongBatchesTest
         maxCommands = 20;
         rejection = Reason.UNKNOWN_OUTCOME;
         assertTrue(batches.append(BATCH, 1, 1).isCompletedExceptionally());
+    }
+
+    @Test
+    void aBatchAboveTheLimitIsRejectedUnlessItHasBegun()
+    {
+        final int length = 40 * 32;
+
+        assertTrue(LongBatches.isTooLong(BATCH, 1, 1, length - 1));
+        assertFalse(LongBatches.isTooLong(BATCH, 1, 1, length));
+        assertFalse(LongBatches.isTooLong(BATCH, 1, 2, length - 1));
     }
 
     @Test

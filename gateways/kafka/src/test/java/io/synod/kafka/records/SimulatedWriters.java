@@ -38,7 +38,7 @@ public final class SimulatedWriters
         final BatchWriter old = writers.get(key);
         if (old != null && old.isUsable(0, batch) && old.transaction() == permit.tag().number())
         {
-            return old.write(batch);
+            return old.write(batch, LongBatches.ANY_LENGTH);
         }
         if (old != null)
         {
@@ -47,6 +47,6 @@ public final class SimulatedWriters
         final BatchWriter writer = new BatchWriter(batch.epoch(), firstSequence, 0, permit);
         writers.put(key, writer);
         writer.open(log, leaderEpoch, batch, EXPIRY, () -> true);
-        return writer.write(batch);
+        return writer.write(batch, LongBatches.ANY_LENGTH);
     }
 }

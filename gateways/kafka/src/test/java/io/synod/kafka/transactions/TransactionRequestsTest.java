@@ -3,6 +3,7 @@ package io.synod.kafka.transactions;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.OptionalLong;
@@ -173,11 +174,11 @@ class TransactionRequestsTest
         return errorOf(call(request));
     }
 
-    private Errors send(final String value) throws Exception
+    private Errors send(final String... values) throws Exception
     {
         final Errors error = errorOf(call(Wire.produce(name, MemoryRecords.withTransactionalRecords(
-            Compression.NONE, producerId, epoch, sequence, Wire.records(value))).setTransactionalId(name)));
-        sequence += error == Errors.NONE ? 1 : 0;
+            Compression.NONE, producerId, epoch, sequence, Wire.records(values))).setTransactionalId(name)));
+        sequence += error == Errors.NONE ? values.length : 0;
         return error;
     }
 
@@ -264,6 +265,16 @@ class TransactionRequestsTest
         final Errors fenced = highest < 2 ? Errors.INVALID_PRODUCER_EPOCH : Errors.PRODUCER_FENCED;
         assertEquals(List.of(fenced, fenced, Errors.INVALID_PRODUCER_EPOCH, Errors.INVALID_PRODUCER_EPOCH),
             List.of(add(0), end(true), send("b"), errorOf(call(offsetRequest(6)))));
+    }
+
+    @Test
+    void aBatchThatFitsNoEntryIsAbortedOrCommittedWhole() throws Exception
+    {
+        final String[] values = Collections.nCopies(30, "v".repeat(100_000)).toArray(String[]::new);
+        init(LONG_MS);
+        assertEquals(Collections.nCopies(6, Errors.NONE),
+            List.of(add(0), send(values), end(false), add(0), send(values), end(true)));
+        assertEquals(values.length, committed().size());
     }
 
     @Test

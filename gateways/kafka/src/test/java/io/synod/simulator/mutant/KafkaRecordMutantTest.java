@@ -26,6 +26,8 @@ class KafkaRecordMutantTest
     private static final List<Mutant> MUTANTS = List.of(
         Mutant.of("A long batch is always divided", RULE, LONG, "length >= rejectedLength", "length >= 0"),
         Mutant.of("A rejected length is tried again", RULE, LONG, "rejectedLength = length;", ""),
+        Mutant.of("No batch is too long", RULE, LONG, "> maxLength", "> ANY_LENGTH"),
+        Mutant.of("A batch that has begun is rejected", RULE, LONG, "firstNumber == nextNumber && ", ""),
         Mutant.of("Any failure divides a batch", RULE, LONG, "!= Reason.TOO_LONG", "== null"),
         Mutant.of("A resend repeats the group that was cut", RULE, LONG, "missing >= group.size()", "missing > 0"),
         Mutant.of("Parts count as contiguous", RULE, LONG, "next == first + count", "next > 0"));
