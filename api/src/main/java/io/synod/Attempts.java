@@ -15,7 +15,7 @@ import io.synod.support.Causes;
  * Applies an {@link ErrorPolicy} to one log or partition: tells its reader whether to retry a failed record, skip it or
  * stop. Later records wait for a failed record, so at most one record is failing at a time. This class has no thread
  * and no clock: the reader reports a failure, and then calls {@link #next} until it may continue. Only {@link #failure}
- * is thread-safe.
+ * and the methods about commits are thread-safe.
  *
  * @hidden
  */
@@ -81,6 +81,7 @@ public final class Attempts
     private final ErrorPolicy policy;
     private final Origin origin;
     private final ErrorReports reports;
+    private final UncommittedLetters uncommitted = new UncommittedLetters();
     private Phase phase = Phase.CLEAR;
     private Failed failed;
     private int attempts;
@@ -88,6 +89,7 @@ public final class Attempts
     private long dueNs;
     /** Null unless a dead letter is in flight. Completes with the target's failure, or with null on success. */
     private CompletableFuture<Throwable> sending;
+    private DeadLetter letter;
     private Throwable stopCause;
     private volatile ListenerStatus.Failure failure;
 
@@ -130,6 +132,7 @@ public final class Attempts
         attempts = 0;
         failedSends = 0;
         sending = null;
+        letter = null;
         stopCause = null;
         failure = null;
     }
@@ -235,7 +238,7 @@ public final class Attempts
     {
         if (sending == null && nowNs - dueNs >= 0)
         {
-            final DeadLetter letter = new DeadLetter(origin, failed, attempts);
+            letter = new DeadLetter(origin, failed, attempts);
             sending = CompletableFuture.completedFuture(letter)
                 .thenCompose(each -> policy.target().orElseThrow().sendDeadLetter(each)).handle((sent, ex) -> ex);
         }
@@ -249,6 +252,7 @@ public final class Attempts
         {
             return onSendFailed(rejection.getCause() == null ? rejection : rejection.getCause(), nowNs);
         }
+        uncommitted.add(letter);
         reports.onDeadLetter();
         reports.log(Level.WARNING,
             origin.describe(failed.sequence()) + " has failed, and was sent as a dead letter", failed.cause());
@@ -279,6 +283,24 @@ public final class Attempts
     public Optional<CompletableFuture<?>> sending()
     {
         return Optional.ofNullable(sending);
+    }
+
+    /** Returns whether the target of a dead letter waits for {@link #onCommitted}. */
+    public boolean awaitsCommit()
+    {
+        return !uncommitted.isEmpty();
+    }
+
+    /** Call this when the reader's position is durable, so that the targets of earlier dead letters forget them. */
+    public void onCommitted(final long nextSequence)
+    {
+        uncommitted.onCommitted(nextSequence);
+    }
+
+    /** Returns a future that completes when the targets know of the commits so far. It never fails. */
+    public CompletableFuture<?> commitsReported()
+    {
+        return uncommitted.released();
     }
 
     /** Returns how long the reader can sleep after {@link Step#WAIT}, unless {@link #sending} completes. */

@@ -2,9 +2,14 @@
 package io.synod;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+
+import io.synod.annotation.Internal;
 
 /** A record that a listener has given up on, with its origin and the cause. See {@link ErrorPolicy#deadLetter}. */
 public final class DeadLetter
@@ -12,6 +17,7 @@ public final class DeadLetter
     private final Attempts.Origin origin;
     private final Attempts.Failed failed;
     private final int attempts;
+    private final List<Supplier<CompletableFuture<?>>> releases = new CopyOnWriteArrayList<>();
 
     /** Stores dead letters. {@code Topic} implements this interface; implement it yourself to store them elsewhere. */
     @FunctionalInterface
@@ -86,6 +92,24 @@ public final class DeadLetter
     public int attempts()
     {
         return attempts;
+    }
+
+    /**
+     * Lets a target that detects repetitions know when the reader will no longer repeat this letter. Call this before
+     * the letter is acknowledged. The action must not block, and never runs if the reader crashes.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag")
+    @Internal
+    public void releaseWith(final Supplier<CompletableFuture<?>> release)
+    {
+        releases.add(release);
+    }
+
+    List<Supplier<CompletableFuture<?>>> releases()
+    {
+        return releases;
     }
 
     @Override

@@ -165,6 +165,7 @@ final class ListenerThread implements Listener, ListenerLoop.Task
         {
             final int delivered = subscription.poll(limit, WAIT);
             publish(delivered > 0);
+            commitDeadLetters();
             return delivered;
         }
         catch (final RetryLater ex)
@@ -172,6 +173,16 @@ final class ListenerThread implements Listener, ListenerLoop.Task
             publish(true);
             awaitRetry();
             return 0;
+        }
+    }
+
+    /** Only a named listener has such letters. If its position cannot be saved now, the next poll tries again. */
+    private void commitDeadLetters() throws InterruptedException
+    {
+        final long next = nextSequence;
+        if (attempts.awaitsCommit() && subscription.savePosition(Duration.ofMillis(DEAD_LETTER_MS)))
+        {
+            attempts.onCommitted(next);
         }
     }
 
@@ -227,6 +238,7 @@ final class ListenerThread implements Listener, ListenerLoop.Task
         try
         {
             subscription.close();
+            attempts.commitsReported().completeOnTimeout(null, DEAD_LETTER_MS, TimeUnit.MILLISECONDS).join();
         }
         finally
         {

@@ -10,7 +10,8 @@
  * The following belong to the SPI too. They are in {@code io.synod} because the API's own code uses them, or because
  * wrappers must forward them. {@code TidyTest} reads this list.
  * <ul>
- * <li>error policies: {@code io.synod.Attempts}, {@code io.synod.ErrorReports}, {@code ErrorPolicy.target}
+ * <li>error policies: {@code io.synod.Attempts}, {@code io.synod.ErrorReports}, {@code ErrorPolicy.target},
+ *     {@code DeadLetter.releaseWith}
  * <li>waiting for several subscriptions: {@code Subscription.beginWait}, {@code Subscription.endWait}
  * <li>machine kinds: {@code MachineKind.keepsCommands}, {@code MachineKind.holdsStateInHeap}
  * <li>queries to one member: {@code Consistency.localAt}

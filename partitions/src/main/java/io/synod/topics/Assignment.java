@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 
+import io.synod.Attempts;
 import io.synod.ListenerStatus;
 import io.synod.LogPosition;
 import io.synod.SynodException;
@@ -43,6 +44,8 @@ public final class Assignment
     private volatile long storedVersion;
     private final AtomicBoolean isResumeRequested = new AtomicBoolean();
     private volatile boolean isRevoked;
+    /** Applies the error policy; null until the partition has its reader. */
+    private volatile Attempts attempts;
     /** Whether the partition's subscription must be reopened at the offset. */
     private boolean isMoved = true;
     private boolean wasSeekCalled;
@@ -312,6 +315,22 @@ public final class Assignment
     void onCommitted(final GroupOffset committed)
     {
         committedOffset = committed;
+        if (attempts != null)
+        {
+            attempts.onCommitted(committed.sequence());
+        }
+    }
+
+    /** Sets who must learn of commits, because they release dead letters. */
+    void reportCommitsTo(final Attempts ofReader)
+    {
+        attempts = ofReader;
+    }
+
+    /** See {@link Attempts#commitsReported}. */
+    CompletableFuture<?> commitsReported()
+    {
+        return attempts == null ? CompletableFuture.completedFuture(null) : attempts.commitsReported();
     }
 
     void onRevoked()

@@ -73,9 +73,10 @@ final class DeadLetterRecords
         }
         final byte[] command =
             new RecordFormat(original.key(), headers, original.timestampMs(), original.value()).encode();
-        return log.appendAsync(command).exceptionallyCompose(thrown ->
-            detail == Detail.NONE || Causes.reasonOf(thrown) != Reason.TOO_LONG ?
-            CompletableFuture.failedFuture(thrown) :
+        // A producer's append has some overhead, so a record of the highest length needs an ordinary one.
+        return new DeadLetterProducer(log, letter).append(command).exceptionallyCompose(thrown ->
+            Causes.reasonOf(thrown) != Reason.TOO_LONG ? CompletableFuture.failedFuture(thrown) :
+            detail == Detail.NONE ? log.appendAsync(command) :
             append(log, original, letter, Detail.values()[detail.ordinal() + 1]));
     }
 

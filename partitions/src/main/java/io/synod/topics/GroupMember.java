@@ -347,7 +347,13 @@ final class GroupMember
             {
                 steps.add(offsets.release(each, isCommitDue ? each.offset() : null));
             }
-            send(store.commit(Txn.of(steps.toArray(Op[]::new))), result -> isRebalanceDue = true);
+            final List<Assignment> committed = isCommitDue ? List.copyOf(assignments) : List.of();
+            send(store.commit(Txn.of(steps.toArray(Op[]::new))), result ->
+            {
+                isRebalanceDue = true;
+                IntStream.range(0, committed.size()).filter(index -> result.results().get(index).succeeded())
+                    .mapToObj(committed::get).forEach(each -> each.onCommitted(each.offset()));
+            });
         }
     }
 

@@ -56,6 +56,7 @@ final class PartitionReader<T>
         feed = new PartitionFeed(topic, assignment, options.startWhenOvertaken(), reports, readers::wake);
         attempts = new Attempts(options.errorPolicy(),
             new Attempts.Origin(topic.name(), OptionalInt.of(assignment.partition()), options.group()), reports);
+        assignment.reportCommitsTo(attempts);
     }
 
     Assignment assignment()

@@ -203,7 +203,7 @@ public final class Topic implements DeadLetter.Target
      * Stores a dead letter in this topic; listeners call this for {@link ErrorPolicy#deadLetter}. The record keeps its
      * key, value, timestamp and headers, and gains headers whose names start with {@code dead-letter.}. A command that
      * is not a record becomes the value of a record without a key. If the result exceeds the size limit of a command,
-     * the added headers are shortened or left out.
+     * the added headers are shortened or left out. A letter that a listener repeats after a crash is stored only once.
      */
     @Override
     public CompletableFuture<RecordId> sendDeadLetter(final DeadLetter letter)

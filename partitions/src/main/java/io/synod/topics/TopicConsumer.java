@@ -199,7 +199,11 @@ public final class TopicConsumer implements AutoCloseable
             }
             else
             {
+                final List<Assignment> held = readers.assignments();
                 member.close(commitTimeoutNs);
+                CompletableFuture.allOf(
+                    held.stream().map(Assignment::commitsReported).toArray(CompletableFuture[]::new))
+                    .completeOnTimeout(null, DEAD_LETTERS_MS, TimeUnit.MILLISECONDS).join();
             }
         }
         finally

@@ -34,11 +34,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import io.synod.Codec;
+import io.synod.DeadLetter;
 import io.synod.ErrorPolicy;
 import io.synod.Listener;
 import io.synod.ListenerStatus;
 import io.synod.ListenerStatus.State;
 import io.synod.LogOptions;
+import io.synod.OrderedLog;
 import io.synod.Start;
 import io.synod.failure.Reason;
 import io.synod.node.SynodClient;
@@ -156,6 +158,80 @@ class TopicListenerTest
         assertEquals(letter.headers().size(), letter.headerList().size());
         assertTrue(headers(letter, "stack-trace").get(0).contains("TopicListenerTest"));
         assertThrows(IllegalArgumentException.class, () -> listen(topic, ErrorPolicy.deadLetter(topic)));
+    }
+
+    /** Reads to the end, and leaves without a commit, as a listener that crashes does. */
+    private static void crashAfter(final Topic topic, final Topic failed, final String... bad) throws Exception
+    {
+        final ConsumerOptions options = GROUP.withManualCommit().withErrorPolicy(ErrorPolicy.deadLetter(failed));
+        try (TopicListener listener = topic.listen(options, Codec.utf8(),
+            record -> Integer.parseInt(List.of(bad).contains(record.value()) ? "not a number" : "1")))
+        {
+            await(() -> listener.status().deadLetters() == bad.length);
+        }
+    }
+
+    private static List<String> valuesOf(final Topic topic) throws Exception
+    {
+        final long count = topic.partitionLog(0).endSequence().get() - 1;
+        final List<String> values = new ArrayList<>();
+        try (TopicConsumer consumer =
+            topic.consumer(ConsumerOptions.noGroup(), Codec.utf8(), record -> values.add(record.value())))
+        {
+            await(() -> consumer.poll(10, MOMENT) == 0 && values.size() == count);
+        }
+        return values;
+    }
+
+    @Test
+    void aCrashRepeatsNoDeadLetterAndLosesNoneIfOtherRecordsFailAfterIt() throws Exception
+    {
+        final Topic topic = create("crash", 1);
+        final Topic failed = create("crash-failed", 1);
+        send(topic, 0, "a", "b", "c", "d");
+
+        crashAfter(topic, failed, "b", "d");
+        crashAfter(topic, failed, "a", "b", "d");
+
+        assertEquals(List.of("b", "d", "a"), valuesOf(failed));
+    }
+
+    @Test
+    void aRecordThatFailsAgainAfterAResetBecomesAnotherDeadLetter() throws Exception
+    {
+        final Topic topic = create("again", 1);
+        final Topic failed = create("again-failed", 1);
+        send(topic, 0, "bad");
+        for (int round = 0; round < 2; round++)
+        {
+            try (TopicListener listener = listen(topic, ErrorPolicy.deadLetter(failed)))
+            {
+                await(() -> listener.status().deadLetters() == 1);
+            }
+            topic.group("g").reset(Start.beginning());
+        }
+        assertEquals(List.of("bad", "bad"), valuesOf(failed));
+    }
+
+    @Test
+    void theNamedListenerOfALogRepeatsNoDeadLetter() throws Exception
+    {
+        final Topic failed = create("named-failed", 1);
+        final OrderedLog log = create("named", 1).partitionLog(0);
+        log.append("many", Codec.utf8()).get();
+        final DeadLetter.Target crashing = letter -> failed.sendDeadLetter(letter).thenRun(() ->
+        {
+            throw failure;
+        });
+        try (Listener listener = log.listen("n", Start.beginning(), NUMBERS, ErrorPolicy.deadLetter(crashing), m -> {}))
+        {
+            assertThrows(ExecutionException.class, listener.completion()::get);
+        }
+        try (Listener listener = log.listen("n", Start.beginning(), NUMBERS, ErrorPolicy.deadLetter(failed), m -> {}))
+        {
+            assertTrue(listener.awaitHandled(1, LEASE));
+        }
+        assertEquals(List.of("many"), valuesOf(failed));
     }
 
     @Test
