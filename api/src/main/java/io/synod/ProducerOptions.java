@@ -18,20 +18,24 @@ public final class ProducerOptions
     private static final long MAX_START = 1L << 61;
     private static final Duration MAX_EXPIRY = Duration.ofDays(366);
 
-    private static final ProducerOptions DEFAULTS = new ProducerOptions(NEXT_EPOCH, 0, Duration.ofDays(7), false);
+    private static final ProducerOptions DEFAULTS =
+        new ProducerOptions(NEXT_EPOCH, 0, Duration.ofDays(7), false, false);
 
     private final long epoch;
     private final long startAfter;
     private final Duration expiry;
     private final boolean hasLongAppends;
+    private final boolean isLookup;
 
     private ProducerOptions(
-        final long epoch, final long startAfter, final Duration expiry, final boolean hasLongAppends)
+        final long epoch, final long startAfter, final Duration expiry, final boolean hasLongAppends,
+        final boolean isLookup)
     {
         this.epoch = epoch;
         this.startAfter = startAfter;
         this.expiry = expiry;
         this.hasLongAppends = hasLongAppends;
+        this.isLookup = isLookup;
     }
 
     /**
@@ -52,7 +56,7 @@ public final class ProducerOptions
      */
     public ProducerOptions withEpoch(final long newEpoch)
     {
-        return new ProducerOptions(checked("epoch", newEpoch, 1), startAfter, expiry, hasLongAppends);
+        return new ProducerOptions(checked("epoch", newEpoch, 1), startAfter, expiry, hasLongAppends, isLookup);
     }
 
     /**
@@ -63,7 +67,8 @@ public final class ProducerOptions
      */
     public ProducerOptions withStartAfter(final long number)
     {
-        return new ProducerOptions(epoch, checked("number to start after", number, 0), expiry, hasLongAppends);
+        return new ProducerOptions(
+            epoch, checked("number to start after", number, 0), expiry, hasLongAppends, isLookup);
     }
 
     /**
@@ -78,7 +83,7 @@ public final class ProducerOptions
             throw new IllegalArgumentException(
                 "a producer's expiry must be from 1 millisecond to 366 days, but is " + newExpiry);
         }
-        return new ProducerOptions(epoch, startAfter, newExpiry, hasLongAppends);
+        return new ProducerOptions(epoch, startAfter, newExpiry, hasLongAppends, isLookup);
     }
 
     /**
@@ -89,13 +94,29 @@ public final class ProducerOptions
     @Internal
     public ProducerOptions withLongAppends()
     {
-        return new ProducerOptions(epoch, startAfter, expiry, true);
+        return new ProducerOptions(epoch, startAfter, expiry, true, isLookup);
     }
 
     @Internal
     public boolean hasLongAppends()
     {
         return hasLongAppends;
+    }
+
+    /**
+     * Only asks whether the log knows the name, and changes nothing. Opening always fails: with {@code PRODUCER_FENCED}
+     * if it does, and with {@code PRODUCER_EXPIRED} if it does not.
+     */
+    @Internal
+    public ProducerOptions asLookup()
+    {
+        return new ProducerOptions(epoch, startAfter, expiry, hasLongAppends, true);
+    }
+
+    @Internal
+    public boolean isLookup()
+    {
+        return isLookup;
     }
 
     private static long checked(final String what, final long value, final long least)

@@ -15,7 +15,7 @@
  * <li>waiting for several subscriptions: {@code Subscription.beginWait}, {@code Subscription.endWait}
  * <li>machine kinds: {@code MachineKind.keepsCommands}, {@code MachineKind.holdsStateInHeap}
  * <li>queries to one member: {@code Consistency.localAt}
- * <li>producers: {@code ProducerOptions.withLongAppends}
+ * <li>producers: {@code ProducerOptions.withLongAppends}, {@code ProducerOptions.asLookup}
  * <li>the cluster: {@code NamedLogs.isUpgraded}, {@code NamedLogs.isUpgradedTo}, {@code NamedLogs.simulatedClock}
  * <li>state machines that contain others: {@code ReplicatedStateMachine.digestParts},
  *     {@code ReplicatedStateMachine.versionParts}, {@code StateLimit.authorizeTargets}, {@code Versioned.schema},

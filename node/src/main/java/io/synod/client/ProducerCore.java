@@ -102,7 +102,8 @@ public final class ProducerCore
 
     ProducerClaim claim()
     {
-        final ProducerClaim.Mode mode = hasOpened() ? ProducerClaim.Mode.RESUME :
+        // An instance that never held the name cannot resume, so members of every release answer a lookup.
+        final ProducerClaim.Mode mode = hasOpened() || options.isLookup() ? ProducerClaim.Mode.RESUME :
             options.epoch().isPresent() ? ProducerClaim.Mode.TAKE_OVER : ProducerClaim.Mode.NEXT;
         return new ProducerClaim(name, mode, epoch, instance, options.startAfter(), options.expiry().toNanos());
     }

@@ -317,10 +317,23 @@ class BusyGatewayTest
         assertEquals(2L * producers.length, endOffset());
     }
 
+    /** The first batch was on its way to another gateway when the client learned of the partition's leader. */
     @Test
-    void anUnknownProducerStartsAtAnySequenceNumber() throws Exception
+    void aNewProducersLaterBatchDoesNotDisplaceItsFirst() throws Exception
     {
-        assertEquals("0", send(cluster.raw(leader), Wire.idempotent(7, 3, 500, "a", "b")));
+        final RawKafka raw = cluster.raw(leader);
+
+        assertEquals("NOT_ENOUGH_REPLICAS", send(raw, Wire.idempotent(7, 0, 1, "b")));
+        assertEquals("0", send(raw, Wire.idempotent(7, 0, 0, "a")));
+        assertEquals("1", send(raw, Wire.idempotent(7, 0, 1, "b")));
+    }
+
+    @Test
+    void anUnknownProducerStartsAtAnySequenceNumberThatItResends() throws Exception
+    {
+        final RawKafka first = cluster.raw(leader);
+        assertEquals("NOT_ENOUGH_REPLICAS", send(first, Wire.idempotent(7, 3, 500, "a", "b")));
+        assertEquals("0", send(first, Wire.idempotent(7, 3, 500, "a", "b")));
         cluster.stopGateway(leader);
         cluster.startGateway(leader);
         final RawKafka raw = cluster.raw(leader);

@@ -55,6 +55,7 @@ final class BatchWriter
 
     private final short epoch;
     private final int firstSequence;
+    private final boolean isOldest;
     private final long leaderBallot;
     private final Permit permit;
     private final Queue<Write> waiting = new ArrayDeque<>();
@@ -71,14 +72,19 @@ final class BatchWriter
      * Creates a writer that is not open yet.
      *
      * @param firstSequence where a producer starts if the log does not know it. As in Kafka, that need not be 0.
+     * @param isOldest      whether no earlier batch can be on its way to another gateway. If one can, the writer does
+     *     not start an unknown producer, because the log would then reject that batch for good.
      * @param leaderBallot  the ballot of the partition's current leader.
      * @param permit        null unless the writer serves a transaction.
      */
-    BatchWriter(final short epoch, final int firstSequence, final long leaderBallot, final Permit permit)
+    BatchWriter(
+        final short epoch, final int firstSequence, final boolean isOldest, final long leaderBallot,
+        final Permit permit)
     {
         this.permit = permit;
         this.epoch = epoch;
         this.firstSequence = firstSequence;
+        this.isOldest = isOldest || firstSequence <= 0;
         this.leaderBallot = leaderBallot;
     }
 
@@ -99,16 +105,45 @@ final class BatchWriter
         {
             final ProducerOptions options =
                 common.withStartAfter(firstSequence).withEpoch(Fences.writerEpoch(permit.tag()));
-            open(() -> log.openProducer(Fences.nameOf(permit.tag(), leaderEpoch), options), false,
-                () -> isServedHere.getAsBoolean() && permit.isRecent(System.nanoTime()));
+            final String name = Fences.nameOf(permit.tag(), leaderEpoch);
+            ifKnownOrOldest(log, name, () -> open(() -> log.openProducer(name, options), false,
+                () -> isServedHere.getAsBoolean() && permit.isRecent(System.nanoTime())));
+        }
+        else if (first.isIdempotent())
+        {
+            final String name = NAME + "/" + first.producerId() + (leaderEpoch == 0 ? "" : "/" + leaderEpoch);
+            final ProducerOptions options = common.withEpoch(first.epoch() + 1L)
+                .withStartAfter(isOldest && firstSequence > 0 ? ((epoch + 1L) << EPOCH_SHIFT) + firstSequence : 0);
+            ifKnownOrOldest(log, name, () -> open(() -> log.openProducer(name, options), true, isServedHere));
+        }
+        else
+        {
+            open(() -> log.openProducer(NAME, common), false, isServedHere);
+        }
+    }
+
+    /** Otherwise ends with a retriable error. Clients resend in order, so the batch that they resend is the oldest. */
+    private void ifKnownOrOldest(final OrderedLog log, final String name, final Runnable open)
+    {
+        if (isOldest)
+        {
+            open.run();
             return;
         }
-        final String name = NAME + "/" + first.producerId() + (leaderEpoch == 0 ? "" : "/" + leaderEpoch);
-        final ProducerOptions options =
-            common.withStartAfter(firstSequence > 0 ? ((epoch + 1L) << EPOCH_SHIFT) + firstSequence : 0);
-        open(() -> first.isIdempotent() ?
-            log.openProducer(name, options.withEpoch(first.epoch() + 1L)) :
-            log.openProducer(NAME, options), first.isIdempotent(), isServedHere);
+        final Future<?> unused = Futures.attempt(() -> log.openProducer(name, ProducerOptions.defaults().asLookup()))
+            .orTimeout(OPEN_SECONDS, TimeUnit.SECONDS).whenComplete((never, ex) ->
+            {
+                final Reason reason = KafkaErrors.reasonOf(ex);
+                if (reason == Reason.PRODUCER_FENCED)
+                {
+                    open.run();
+                }
+                else
+                {
+                    end(reason != Reason.PRODUCER_EXPIRED ? retriable(ex) : Errors.NOT_ENOUGH_REPLICAS.exception(
+                        "the partition does not know this producer, so its oldest batch must be resent first"));
+                }
+            });
     }
 
     private void open(

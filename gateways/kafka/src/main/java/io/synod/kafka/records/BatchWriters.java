@@ -133,14 +133,15 @@ final class BatchWriters implements AutoCloseable
             end(writers, submission.writerId(), old,
                 (old.epoch() < epoch ? Errors.INVALID_PRODUCER_EPOCH : Errors.NOT_LEADER_OR_FOLLOWER).exception());
         }
-        if (submission.isBehindFailure().getAsBoolean())
+        if (submission.isBehindFailure())
         {
             throw Errors.NOT_ENOUGH_REPLICAS.exception("an earlier batch may have failed, and must be resent first");
         }
         endIdleIfFull(writers);
         final int first = batch.firstSequence();
-        final BatchWriter writer = new BatchWriter(
-            epoch, isSameTransaction ? old.firstSequenceAfter(epoch, first) : first, ballot, submission.permit());
+        final int start = isSameTransaction ? old.firstSequenceAfter(epoch, first) : first;
+        final BatchWriter writer =
+            new BatchWriter(epoch, start, submission.isOldest(), ballot, submission.permit());
         writers.byId.put(submission.writerId(), writer);
         count.incrementAndGet();
         writer.open(partition.log(), submission.leaderEpoch(), batch, producerExpiry,

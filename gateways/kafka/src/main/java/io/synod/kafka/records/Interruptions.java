@@ -56,13 +56,13 @@ final class Interruptions
 
     /**
      * Notes a batch's arrival. Clients resend in order. So if a later batch comes again without the failed one, another
-     * broker has acknowledged that.
+     * broker has acknowledged that, and the later batch takes its place.
      */
     synchronized void onArrival(final Mark batch)
     {
         failed.computeIfPresent(batch.stream, (stream, failure) ->
             isAfter(batch.sequence, failure.first) && !isAfter(batch.sequence, failure.last) ?
-            null : new Failure(failure.first, batch.sequence));
+            new Failure(batch.sequence, batch.sequence) : new Failure(failure.first, batch.sequence));
     }
 
     /** Whether the client will resend an earlier batch. */

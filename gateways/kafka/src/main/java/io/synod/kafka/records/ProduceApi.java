@@ -40,7 +40,6 @@ import io.synod.messaging.AtomicAppender;
 import io.synod.role.Limits;
 import io.synod.spi.PartitionMarks;
 import io.synod.topics.compaction.Compaction;
-import io.synod.topics.format.LeaderEpochs;
 import io.synod.topics.format.TopicLogs;
 import io.synod.topics.format.TransactionTag;
 
@@ -58,8 +57,6 @@ public final class ProduceApi implements AutoCloseable
      * up from the base offset, so theirs must be so low that no record gets the offset of another.
      */
     private static final long NO_OFFSETS = -(1L << 40);
-    /** How long librdkafka resends a batch by default. The Java client gives up sooner. */
-    private static final long RESEND_NS = TimeUnit.MINUTES.toNanos(5);
 
     /** One partition of a request. {@code permit} is null unless the request names a transactional id. */
     private record Part(
@@ -212,8 +209,7 @@ public final class ProduceApi implements AutoCloseable
         final Interruptions.Mark mark = part.mark();
         interruptions.onArrival(mark);
         final Future<?> unused = part.partition
-            .thenCompose(partition -> write(request, part, partition, () -> interruptions.isBehindFailure(mark) ||
-                (part.permit == null && isJustCut(partition) && !interruptions.isOldest(mark))))
+            .thenCompose(partition -> write(request, part, partition, interruptions))
             .whenComplete((offset, ex) ->
             {
                 final Errors error = interruptions.onResult(
@@ -229,17 +225,9 @@ public final class ProduceApi implements AutoCloseable
             });
     }
 
-    /** A cut makes the log forget all producers, so it would start each at whichever of its batches arrives first. */
-    private boolean isJustCut(final Partition partition)
-    {
-        final LeaderEpochs epochs = topics.histories().of(partition.info()).epochs();
-        return epochs.begunBefore(TimeUnit.MILLISECONDS.toNanos(leaders.currentTimeMs()) - RESEND_NS) <
-            epochs.current();
-    }
-
     private CompletableFuture<Long> write(
         final Request<ProduceRequestData> request, final Part part, final Partition partition,
-        final BooleanSupplier isBehindFailure)
+        final Interruptions interruptions)
     {
         // A producer that has given up on a request may have sent later records to another broker.
         final BooleanSupplier isAbandoned =
@@ -278,7 +266,7 @@ public final class ProduceApi implements AutoCloseable
         request.session().onProduced(count, batch.heapBytes() - (long)count * OrderedLog.ATOMIC_COMMAND_OVERHEAD);
         final long maxLength = mayReject(request, isTransactional) ? maxLengthOf(options) : LongBatches.ANY_LENGTH;
         final Submission submission = new Submission(
-            partition, epoch, batch, maxLength, permit, isBehindFailure, isAbandoned);
+            partition, epoch, batch, maxLength, permit, interruptions, part.mark(), isAbandoned);
         return Futures.attempt(() -> writers.write(submission))
             .whenComplete((offset, ex) ->
             {

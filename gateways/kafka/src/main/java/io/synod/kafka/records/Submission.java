@@ -12,16 +12,27 @@ import io.synod.kafka.transactions.Permit;
  * @param leaderEpoch     the partition's current leader epoch.
  * @param maxLength       the stored length above which the batch is rejected instead of divided.
  * @param permit          null unless the batch belongs to a transaction.
- * @param isBehindFailure whether the client may resend an earlier batch, so that this one must not start a producer.
+ * @param interruptions   those of the connection, in which {@code mark} stands for the batch.
  * @param isAbandoned     whether the client no longer waits for the batch, so that it must not be started.
  */
 record Submission(
-    Partition partition, int leaderEpoch, Batch batch, long maxLength, Permit permit, BooleanSupplier isBehindFailure,
-    BooleanSupplier isAbandoned)
+    Partition partition, int leaderEpoch, Batch batch, long maxLength, Permit permit, Interruptions interruptions,
+    Interruptions.Mark mark, BooleanSupplier isAbandoned)
 {
     Submission with(final Batch other)
     {
-        return new Submission(partition, leaderEpoch, other, maxLength, permit, isBehindFailure, isAbandoned);
+        return new Submission(partition, leaderEpoch, other, maxLength, permit, interruptions, mark, isAbandoned);
+    }
+
+    /** Whether the client will resend an earlier batch, so that this one must not start a producer. */
+    boolean isBehindFailure()
+    {
+        return interruptions.isBehindFailure(mark);
+    }
+
+    boolean isOldest()
+    {
+        return interruptions.isOldest(mark);
     }
 
     /** The number of the batch's transaction; 0 for none. */

@@ -30,7 +30,7 @@ class BatchWriterTest
 
     private static BatchWriter open(final OrderedLog log, final boolean isServedHere)
     {
-        final BatchWriter writer = new BatchWriter((short)0, 0, 1, null);
+        final BatchWriter writer = new BatchWriter((short)0, 0, true, 1, null);
         writer.open(log, 0, PLAIN, EXPIRY, () -> isServedHere);
         return writer;
     }

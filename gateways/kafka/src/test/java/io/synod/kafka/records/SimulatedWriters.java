@@ -44,7 +44,7 @@ public final class SimulatedWriters
         {
             old.end(Errors.NOT_LEADER_OR_FOLLOWER.exception());
         }
-        final BatchWriter writer = new BatchWriter(batch.epoch(), firstSequence, 0, permit);
+        final BatchWriter writer = new BatchWriter(batch.epoch(), firstSequence, true, 0, permit);
         writers.put(key, writer);
         writer.open(log, leaderEpoch, batch, EXPIRY, () -> true);
         return writer.write(batch, LongBatches.ANY_LENGTH);

@@ -11,6 +11,7 @@ import io.synod.kafka.cluster.LeadingPartsTest;
 import io.synod.kafka.records.InterruptionsTest;
 import io.synod.kafka.records.LongBatchesTest;
 import io.synod.kafka.records.TimeLookupTest;
+import io.synod.kafka.records.UnknownProducersTest;
 
 /** Breaks the rules for long and resent batches, a partition's start, and searches by time. */
 @Tag("once")
@@ -34,10 +35,15 @@ class KafkaRecordMutantTest
 
     private static final String RESENDS = "kafka/records/Interruptions.java";
     private static final List<Mutant> OF_RESENDS = List.of(
-        Mutant.of("Any batch starts a producer after a cut", RULE, RESENDS, "batch.sequence == 0 ||", "true ||"),
+        Mutant.of("Any batch counts as the oldest", RULE, RESENDS, "batch.sequence == 0 ||", "true ||"),
         Mutant.of("Any resent batch counts as the oldest", RULE, RESENDS, " && batch.sequence == failure.first", ""),
         Mutant.of("A batch overtakes one that has failed", RULE, RESENDS, "return failure != null && ",
             "return false && "));
+
+    private static final String WRITER = "kafka/records/BatchWriter.java";
+    private static final List<Mutant> OF_PRODUCERS = List.of(
+        Mutant.of("A later batch starts an unknown producer", RULE, WRITER, "if (isOldest)", "if (epoch >= 0)"),
+        Mutant.of("A later batch starts a producer that has just expired", RULE, WRITER, "(isOldest && ", "("));
 
     private static final List<Mutant> OF_STARTS = List.of(
         Mutant.of("A partition starts at a cut record", LARGE, PARTS, "start = sequence + 1;", "start = sequence;"),
@@ -55,6 +61,7 @@ class KafkaRecordMutantTest
     {
         return MutantSuite.of(getClass(), MutantGroup.of(LongBatchesTest.class, MUTANTS, 1),
             MutantGroup.of(InterruptionsTest.class, OF_RESENDS, 1),
+            MutantGroup.of(UnknownProducersTest.class, OF_PRODUCERS, 1),
             MutantGroup.of(LeadingPartsTest.class, OF_STARTS, 1), MutantGroup.of(TimeLookupTest.class, OF_SEARCHES, 1));
     }
 }
