@@ -68,9 +68,9 @@ public final class ErrorPolicy
 
     /**
      * Returns the policy that stores the record elsewhere, and then continues with the next one. The listener moves
-     * past the record only after the target has acknowledged it. So the record is never lost. After a crash, the listener
-     * sends it again. A {@code Topic} ignores that repetition if the listener has a group or a name.
-     * The listener waits while the target is unavailable, and stops if the target rejects the record.
+     * past the record only after the target has acknowledged it, so the record is never lost. After a crash, the
+     * listener sends it again, which a {@code Topic} ignores if the listener has a group or a name. The listener waits
+     * while the target is unavailable, and stops if the target rejects the record.
      *
      * @param target usually an open {@code Topic}.
      */

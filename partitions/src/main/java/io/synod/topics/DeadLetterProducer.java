@@ -18,8 +18,8 @@ import io.synod.support.BackgroundLog;
 import io.synod.support.Causes;
 
 /**
- * Stores one dead letter once, however often it is sent. The letter is the only command of a {@link LogProducer} that is
- * named after its record and its reader. The log forgets that name when the reader has committed a later position.
+ * Stores one dead letter once, however often it is sent. The letter is the only command of a {@link LogProducer} that
+ * is named after its record and its reader. The log forgets that name when the reader has committed a later position.
  * <p>
  * One producer for all letters of a reader would not do: after a crash, other records may fail than before, and the log
  * would take their letters for duplicates.
@@ -70,7 +70,7 @@ record DeadLetterProducer(OrderedLog log, DeadLetter letter)
     {
         final Reason reason = Causes.reasonOf(failure);
         return reason == Reason.PRODUCER_FENCED || reason == Reason.PRODUCER_EXPIRED ?
-            new SynodException(Reason.UNKNOWN_OUTCOME, "another consumer sends the same dead letter", failure) : failure;
+            new SynodException(Reason.UNKNOWN_OUTCOME, "another reader sends the same dead letter", failure) : failure;
     }
 
     /** Falls back to an ordinary append if no producer is to be had, because a repetition is better than a stop. */
