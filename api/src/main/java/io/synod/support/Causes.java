@@ -39,6 +39,12 @@ public final class Causes
         return isWrapper && thrown.getCause() != null ? unwrapAll(thrown.getCause()) : thrown;
     }
 
+    /** Returns the message, or the class's name if there is none, as for an interrupted channel or a timeout. */
+    public static String messageOf(final Throwable thrown)
+    {
+        return thrown == null || thrown.getMessage() == null ? String.valueOf(thrown) : thrown.getMessage();
+    }
+
     /** Returns the reason of a Synod failure, or {@link Reason#FAULTED} for any other exception. */
     public static Reason reasonOf(final Throwable thrown)
     {

@@ -3,6 +3,8 @@ package io.synod.logs;
 
 import java.util.regex.Pattern;
 
+import io.synod.support.Causes;
+
 /** Describes why a replica of a named log has stopped. */
 final class StoppedReplica
 {
@@ -20,12 +22,13 @@ final class StoppedReplica
         return isDamaged ?
             new IllegalStateException(replica + " is damaged, and will be replaced automatically once the other " +
                 "replicas have a leader: " + cause(fault, true)) :
-            new IllegalStateException(replica + " has stopped until the member restarts: " + fault.getMessage(), fault);
+            new IllegalStateException(
+                replica + " has stopped until the member restarts: " + Causes.messageOf(fault), fault);
     }
 
     static String cause(final Throwable fault, final boolean isDamaged)
     {
-        final String message = String.valueOf(fault.getMessage());
+        final String message = Causes.messageOf(fault);
         return isDamaged ? ADVICE.matcher(message).replaceFirst("") : message;
     }
 }

@@ -86,7 +86,11 @@ final class SnapshotJob implements SnapshotWork
             // The log is retained until a later snapshot succeeds.
             result = failed instanceof SnapshotDiskFull ? SnapshotOutcome.DISK_FULL : SnapshotOutcome.FAILED;
             failure = failed instanceof SnapshotFailure ofMachine ? ofMachine.brief() : failed.toString();
-            reports.accept(failed);
+            // A replica that closes interrupts this thread, which closes the file.
+            if (!Thread.currentThread().isInterrupted())
+            {
+                reports.accept(failed);
+            }
         }
         catch (final OutOfMemoryError failed)
         {

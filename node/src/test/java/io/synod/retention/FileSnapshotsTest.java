@@ -116,6 +116,23 @@ class FileSnapshotsTest
             name.endsWith(".file"));
     }
 
+    /** A replica that closes, for example because it has moved, interrupts its snapshot. */
+    @Test
+    void anInterruptedSnapshotIsNoError() throws IOException
+    {
+        final SnapshotStore store = SnapshotStore.open(new DiskSnapshotStorage(directory), false);
+        final UnsafeBuffer none = new UnsafeBuffer(new byte[0]);
+        final List<Throwable> reported = new ArrayList<>();
+        final SnapshotJob job =
+            new SnapshotJob(store, 1, new LogState(1, 256, 1, 0, none, none, none), null, 1, reported::add, () -> {});
+
+        Thread.currentThread().interrupt();
+        job.run();
+
+        assertTrue(Thread.interrupted());
+        assertEquals(List.of(), reported);
+    }
+
     @Test
     void commandsDoNotWaitWhileFilesAreRead() throws IOException
     {

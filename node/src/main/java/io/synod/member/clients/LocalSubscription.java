@@ -13,6 +13,7 @@ import io.synod.handle.WaitingSubscription;
 import io.synod.protocol.Entry;
 import io.synod.spi.EmptyRunHandler;
 import io.synod.spi.JournalSubscription;
+import io.synod.support.Causes;
 import io.synod.transport.client.BatchCursor;
 
 /**
@@ -165,7 +166,7 @@ public final class LocalSubscription extends WaitingSubscription implements Jour
         if (fault != null)
         {
             throw new SynodException(
-                Reason.FAULTED, "the node has stopped because of a fault: " + fault.getMessage(), fault);
+                Reason.FAULTED, "the node has stopped because of a fault: " + Causes.messageOf(fault), fault);
         }
     }
 

@@ -65,7 +65,7 @@ public final class KafkaErrors
     /** The text for a response's error message; null for null. */
     public static String messageOf(final Throwable failure)
     {
-        return failure == null ? null : Causes.unwrapAll(failure).getMessage();
+        return failure == null ? null : Causes.messageOf(Causes.unwrapAll(failure));
     }
 
     /** The reason of one of Synod's exceptions; null for any other. */
