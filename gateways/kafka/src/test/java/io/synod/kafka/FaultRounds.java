@@ -36,25 +36,25 @@ final class FaultRounds implements AutoCloseable
     private static final long EXIT_SECONDS = 120;
     /** The clients' default request timeout, after which they ask for the first time. */
     private static final long TAKEOVER_SECONDS = 30;
+    /** As in the systemd unit. */
+    private static final String WATCHDOG_SECONDS = "30";
 
     final String servers;
 
     private final Path directory;
     private final Class<?> application;
     private final String group;
-    private final List<String> settings;
     private final int[] ports = LoopbackPorts.find(2 * SIZE);
     private final List<JavaProcess> processes = new ArrayList<>();
     private final JavaProcess[] members;
     private final JavaProcess[] instances = new JavaProcess[INSTANCES];
 
-    /** Starts the members. The application's arguments will be the servers, a state directory and the settings. */
-    FaultRounds(final Path directory, final Class<?> application, final String group, final String... settings)
+    /** Starts the members. The application's arguments will be the servers, and a directory for its state. */
+    FaultRounds(final Path directory, final Class<?> application, final String group)
     {
         this.directory = directory;
         this.application = application;
         this.group = group;
-        this.settings = List.of(settings);
         servers =
             IntStream.range(0, SIZE).mapToObj(id -> "127.0.0.1:" + ports[SIZE + id]).collect(Collectors.joining(","));
         members = IntStream.range(0, SIZE).mapToObj(this::startMember).toArray(JavaProcess[]::new);
@@ -75,23 +75,36 @@ final class FaultRounds implements AutoCloseable
             {
                 final int killed = describe(admin).coordinator().id();
                 kill(members[killed], "member " + killed, progress);
-                members[killed] = startMember(killed);
-                KafkaCluster.await("the member", () -> hasRejoined(killed));
-                progress.run();
+                restart(killed, progress);
                 final int paused = (describe(admin).coordinator().id() + round) % SIZE;
-                members[paused].pause();
-                awaitTakeover(paused);
-                resumeAfterProgress(members[paused], "member " + paused, progress);
+                freeze(paused, progress);
 
                 final int id = round % INSTANCES;
                 kill(instances[id], "instance " + id, progress);
                 instances[id] = startInstance(id);
                 KafkaCluster.await("the instance", () -> describe(admin).members().size() == INSTANCES);
                 progress.run();
-                instances[1 - id].pause();
-                resumeAfterProgress(instances[1 - id], "instance " + (1 - id), progress);
+                pause(instances[1 - id], "instance " + (1 - id), progress);
             }
         }
+    }
+
+    private void restart(final int id, final Runnable progress) throws Exception
+    {
+        members[id] = startMember(id);
+        KafkaCluster.await("the member", () -> hasRejoined(id));
+        progress.run();
+    }
+
+    /** Pauses a member, but not its watchdog, which therefore kills it. */
+    private void freeze(final int id, final Runnable progress) throws Exception
+    {
+        members[id].expectExit();
+        assertTrue(JavaProcess.isDone("sh", "-c", "kill -STOP " + members[id].process().pid()));
+        awaitTakeover(id);
+        await("member " + id + " paused", progress);
+        assertTrue(members[id].process().waitFor(EXIT_SECONDS, TimeUnit.SECONDS), "the watchdog has not killed it");
+        restart(id, progress);
     }
 
     void stopInstances()
@@ -133,7 +146,7 @@ final class FaultRounds implements AutoCloseable
         return raw.call(new MetadataRequestData().setTopics(null), 12, MetadataResponseData.class);
     }
 
-    /** Clients need minutes to give up on a paused broker, so this checks the gateways' part separately. */
+    /** The other gateways take over long before the watchdog acts. */
     private void awaitTakeover(final int paused) throws Exception
     {
         final long startNs = System.nanoTime();
@@ -166,8 +179,9 @@ final class FaultRounds implements AutoCloseable
         await(name + " killed", progress);
     }
 
-    private static void resumeAfterProgress(final JavaProcess process, final String name, final Runnable progress)
+    private static void pause(final JavaProcess process, final String name, final Runnable progress)
     {
+        process.pause();
         await(name + " paused", progress);
         process.resume();
         await(name + " resumed", progress);
@@ -190,8 +204,7 @@ final class FaultRounds implements AutoCloseable
 
     private JavaProcess startInstance(final int id)
     {
-        return start("instance", application,
-            Stream.concat(Stream.of(servers, directory + "/state" + id), settings.stream()).toArray(String[]::new));
+        return start("instance", application, servers, directory + "/state" + id);
     }
 
     private JavaProcess start(final String name, final Class<?> main, final String... arguments)
@@ -199,7 +212,10 @@ final class FaultRounds implements AutoCloseable
         final JavaProcess process = new JavaProcess(name, directory.resolve(name + "-" + processes.size() + ".log"));
         processes.add(process);
         // A killed instance leaves its copy of RocksDB's library in the temporary directory.
-        process.start(JavaProcess.small(List.of("-Xmx256m", "-Djava.io.tmpdir=" + directory), main, arguments));
+        final ProcessBuilder builder =
+            JavaProcess.small(List.of("-Xmx256m", "-Djava.io.tmpdir=" + directory), main, arguments);
+        builder.environment().put("SYNOD_WATCHDOG_SECONDS", WATCHDOG_SECONDS);
+        process.start(builder);
         return process;
     }
 

@@ -18,13 +18,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 @Tag("once")
 class StreamsTest
 {
-    /**
-     * The manual's advice for members that hang. Without it, the admin client and the restore consumer each keep trying
-     * the paused member for up to five minutes, and do not ask the others who has taken over.
-     */
-    private static final String[] FRESH_METADATA =
-        {"metadata.max.age.ms=15000", "metadata.recovery.rebootstrap.trigger.ms=30000"};
-
     @TempDir
     Path directory;
 
@@ -60,7 +53,7 @@ class StreamsTest
     void theCountsAreExactWhileMembersAndInstancesAreKilledAndPaused() throws Exception
     {
         assumeTrue(Boolean.getBoolean("synod.long"), "waits for the clients' default timeouts: only in long form");
-        try (FaultRounds cluster = new FaultRounds(directory, WordCount.class, WordCount.ID, FRESH_METADATA);
+        try (FaultRounds cluster = new FaultRounds(directory, WordCount.class, WordCount.ID);
             WordTally tally = new WordTally(cluster.servers, cluster::requireNoFailure))
         {
             cluster.run(tally::awaitProgress);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.kafka;
 
-import java.util.Arrays;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
@@ -32,7 +31,7 @@ final class WordCount implements AutoCloseable
 
     private final KafkaStreams streams;
 
-    WordCount(final String servers, final String stateDirectory, final String... overrides)
+    WordCount(final String servers, final String stateDirectory)
     {
         final StreamsBuilder builder = new StreamsBuilder();
         builder.stream(INPUT, Consumed.with(Serdes.String(), Serdes.String()))
@@ -42,7 +41,6 @@ final class WordCount implements AutoCloseable
         final Properties settings = new Properties();
         settings.putAll(Map.of("application.id", ID, "bootstrap.servers", servers,
             "processing.guarantee", "exactly_once_v2", "state.dir", stateDirectory));
-        Arrays.stream(overrides).map(each -> each.split("=", 2)).forEach(pair -> settings.put(pair[0], pair[1]));
         streams = new KafkaStreams(builder.build(), settings);
         streams.setUncaughtExceptionHandler(ex ->
         {
@@ -52,10 +50,10 @@ final class WordCount implements AutoCloseable
         streams.start();
     }
 
-    /** The arguments are the brokers' addresses, a directory for the local state, and any settings as NAME=VALUE. */
+    /** The arguments are the brokers' addresses and a directory for the local state. */
     public static void main(final String[] args)
     {
-        final WordCount application = new WordCount(args[0], args[1], Arrays.copyOfRange(args, 2, args.length));
+        final WordCount application = new WordCount(args[0], args[1]);
         Runtime.getRuntime().addShutdownHook(new Thread(application::close));
         application.failure.handle((none, ex) -> ex).join().printStackTrace(System.err);
         System.exit(1);

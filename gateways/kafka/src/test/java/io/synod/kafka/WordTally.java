@@ -40,11 +40,7 @@ final class WordTally implements AutoCloseable
     /** So many different words fall into every partition of the application's internal topics. */
     private static final int MARKS = 12;
     private static final Duration POLL = Duration.ofMillis(50);
-    /**
-     * A paused broker still accepts connections, and the clients of Streams meet it one after another. With default
-     * timeouts, that costs the producer up to 90 s, the group 45 s, the admin client 60 s, and the restore 90 s.
-     */
-    private static final Duration PATIENCE = Duration.ofMinutes(6);
+    private static final Duration PATIENCE = Duration.ofMinutes(4);
 
     private final Map<String, Long> sent = new TreeMap<>();
     private final Map<String, Long> counted = new TreeMap<>();

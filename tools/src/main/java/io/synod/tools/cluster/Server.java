@@ -120,6 +120,7 @@ final class Server
     private void start() throws InterruptedException
     {
         options = front.readOptions();
+        FreezeGuard.start(System.getenv(FreezeGuard.VARIABLE));
         final List<InetSocketAddress> addresses = new ArrayList<>();
         for (final GatewayKind kind : options.kinds())
         {
