@@ -18,6 +18,9 @@ public interface LocalMember
     /** Whether clients may see the main log's state. After a restart or a restore, peers must first confirm it. */
     boolean isStateConfirmed();
 
+    /** Whether the member has replayed the main log since it started, and has reached its leader. It then stays so. */
+    boolean hasCaughtUp();
+
     /** Returns the current values of the {@code clients.*} options. */
     RateLimits clientLimits();
 

@@ -11,6 +11,7 @@ import io.synod.client.logs.LogConnector;
 import io.synod.http.MemberNumbers;
 import io.synod.logs.NamedReplica;
 import io.synod.logs.ReplicaJournal;
+import io.synod.member.metrics.Metric;
 import io.synod.process.NodeProcess;
 import io.synod.spi.ClusterKeys;
 import io.synod.spi.LocalCatalog;
@@ -63,6 +64,12 @@ final class NodeMember implements LocalMember
     public boolean isStateConfirmed()
     {
         return process.isStateConfirmed();
+    }
+
+    @Override
+    public boolean hasCaughtUp()
+    {
+        return process.member().metrics().get(Metric.CAUGHT_UP) == 1;
     }
 
     @Override

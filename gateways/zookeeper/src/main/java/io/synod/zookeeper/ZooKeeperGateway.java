@@ -30,6 +30,7 @@ import io.synod.node.SynodNode;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.ConfigException.Prospect;
 import io.synod.role.Limits;
+import io.synod.spi.LocalMember;
 import io.synod.store.StoreMachine;
 import io.synod.tree.TreeCopy;
 import io.synod.tree.TreeMachine;
@@ -76,8 +77,9 @@ public final class ZooKeeperGateway implements AutoCloseable
     private ZooKeeperGateway(final GatewayConfig config, final SynodNode node, final TreeMachine tree)
     {
         final OrderedLog log = LoopLog.on(node, loop);
+        final LocalMember member = node.localMember();
         clients = new Clients(MachineLog.of(log, TreeMachine.NAME), loop, config,
-            new ClusterHealth(() -> true, () -> node.leaderMemberId() >= 0, tree::clusterVersion));
+            new ClusterHealth(() -> isCurrent(member), () -> node.leaderMemberId() >= 0, tree::clusterVersion));
         facts = new ServerFacts(node, config.maxTimeoutMs);
         status = () -> MachineLog.of(node, TreeMachine.NAME)
             .submitAsync(TreeRequest.hello(new TreeRequest.Origin(0, 0))).thenAccept(answer ->
@@ -86,7 +88,7 @@ public final class ZooKeeperGateway implements AutoCloseable
             });
         unfollow = () -> tree.follow(null);
         ownLog = log;
-        clients.treeChannel.holdUntil(node.localMember()::isStateConfirmed);
+        clients.treeChannel.holdUntil(member::isStateConfirmed);
         tree.follow(clients.treeChannel);
     }
 
@@ -100,6 +102,12 @@ public final class ZooKeeperGateway implements AutoCloseable
         unfollow = copy;
         ownLog = null;
         copy.start(clients.treeChannel);
+    }
+
+    /** Clients spend their session's time on each server that they try, so one that replays must refuse them. */
+    static boolean isCurrent(final LocalMember member)
+    {
+        return member.hasCaughtUp() && member.isStateConfirmed();
     }
 
     /**
@@ -127,7 +135,7 @@ public final class ZooKeeperGateway implements AutoCloseable
     }
 
     /**
-     * Starts a gateway on a member.
+     * Starts a gateway on a member. It closes all connections until the member has caught up, as ZooKeeper does.
      *
      * @param node a node that runs the state machine from {@link #host}. It stays open when the gateway is closed.
      * @param tree that node's tree.

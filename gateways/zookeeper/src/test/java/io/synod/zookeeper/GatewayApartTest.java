@@ -123,7 +123,7 @@ class GatewayApartTest
             WireClient.Frame last = create(first, "/mine", EPHEMERAL);
             for (int i = 1; i <= 20; i++)
             {
-                final int port = i % 2 == 0 ? apart.port() : member.port();
+                final int port = i % 2 == 0 ? apart.port() : member.awaitServing().port();
                 try (WireClient next = new WireClient(port, TIMEOUT_MS, first.session, first.password, last.zxid()))
                 {
                     assertEquals(first.session, next.session);

@@ -186,12 +186,6 @@ public final class GatewayRun
         members.stream().filter(member -> !member.isRunning()).forEach(member -> member.start(start));
         members.forEach(SimMember::mend);
         tree.loseLeader(0);
-        // A restart lasts until the member has replayed the log, which can take longer than a session's timeout.
-        final int length = tree.length();
-        while (members.stream().anyMatch(member -> member.applied() < length))
-        {
-            step(MAX_STEP_NS);
-        }
         final long sinceNs = tree.nowNs();
         int expired = 0;
         for (int i = 0; i < CALM_STEPS; i++)

@@ -18,6 +18,13 @@ class GatewaySimulationTest
     private static final int SEEDS = Integer.getInteger("synod.seeds", LongForm.count(5, 5_000));
     private static final long FIRST = Long.getLong("synod.seed", 1);
 
+    /** Two of three members replay the whole log when the faults end, which takes longer than a session's timeout. */
+    @Test
+    void sessionsSurviveALongReplay()
+    {
+        assertTrue(GatewayRun.run(1_798_925_593_029L) > 0);
+    }
+
     @Test
     void clientsCanCountOnWhatAZooKeeperPromises()
     {

@@ -69,7 +69,7 @@ class OtherMembersTest
         final GatewayConfig config =
             GatewayConfig.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)).withClock(() -> 1);
         try (ZooKeeperGateway gateway = ZooKeeperGateway.start(config, serving, tree);
-            WireClient client = new WireClient(gateway.port());
+            WireClient client = new WireClient(ServerProcess.awaitServing(gateway.port()));
             ClusterAdmin admin = ClusterAdmin.connect(serving.clientConfig()))
         {
             for (int i = 0; i < NODES; i++)
@@ -81,7 +81,7 @@ class OtherMembersTest
                 assertEquals(TreeError.OK, client.call(OpCode.CREATE, node(i)).error());
             }
             try (ZooKeeperGateway later = ZooKeeperGateway.start(config, silent, silentTree);
-                WireClient next = new WireClient(later.port()))
+                WireClient next = new WireClient(ServerProcess.awaitServing(later.port())))
             {
                 assertEquals(TreeError.NODE_EXISTS, next.call(OpCode.CREATE, node(NODES - 1)).error());
             }

@@ -30,6 +30,7 @@ final class SimMember
     private Clients clients;
     private SimLog log;
     private int applied;
+    private boolean hasCaughtUp;
     private long touchedNs;
     private long standsUntilNs;
     private long aloneUntilNs;
@@ -59,6 +60,7 @@ final class SimMember
         machine = new TreeMachine();
         machine.onStart(new NoTimers());
         applied = 0;
+        hasCaughtUp = false;
         if (snapshot != null)
         {
             load(snapshot);
@@ -69,7 +71,8 @@ final class SimMember
         // Half of the gateways act as if an upgrade were not known to be complete.
         final int version = random.nextBoolean() ? TreeRequest.CURRENT_CLUSTER_VERSION : 2 * random.nextInt(2);
         clients = copy == null ?
-            new Clients(log, loop::add, config, new ClusterHealth(() -> true, this::hearsLeader, () -> version)) :
+            new Clients(log, loop::add, config,
+                new ClusterHealth(() -> hasCaughtUp, this::hearsLeader, () -> version)) :
             new Clients(copy, loop::add, config, new ClusterHealth(copy::isCurrent, () -> true, () -> version));
         if (copy == null)
         {
@@ -122,12 +125,6 @@ final class SimMember
     boolean isRunning()
     {
         return machine != null;
-    }
-
-    /** The number of entries that it has applied. */
-    int applied()
-    {
-        return applied;
     }
 
     Clients clients()
@@ -215,6 +212,7 @@ final class SimMember
             {
                 tree.apply(applied++, machine);
             }
+            hasCaughtUp |= applied == tree.length() && tree.hasLeader();
         }
         for (final SimConnection connection : List.copyOf(connections))
         {

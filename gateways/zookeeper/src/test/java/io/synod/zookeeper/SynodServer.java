@@ -12,6 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 import io.synod.connections.PemFiles;
 import io.synod.journal.Durability;
@@ -48,7 +50,7 @@ final class SynodServer implements AutoCloseable
     }
 
     /** Its clock stands: however slow the machine is, it does not send clients away because members are silent. */
-    private static GatewayConfig config(final PemFiles tls)
+    static GatewayConfig config(final PemFiles tls)
     {
         return GatewayConfig.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
             .withSuperDigest(SUPER_DIGEST).withTls(tls).withClock(() -> 1)
@@ -79,8 +81,7 @@ final class SynodServer implements AutoCloseable
     /** A cluster of one member, with a tree that may have a limit. */
     static SynodServer start(final Path directory, final TreeMachine tree) throws IOException
     {
-        final SynodServer server = start(0, FreePorts.members(1), directory, tree, null);
-        return IS_APART ? server.awaitServing() : server;
+        return start(0, FreePorts.members(1), directory, tree, null).awaitServing();
     }
 
     /** A cluster of one member, with other settings of the gateway. */
@@ -97,13 +98,18 @@ final class SynodServer implements AutoCloseable
         return launch(id, members, directory, tree, config(tls));
     }
 
+    static SynodNode startNode(final int id, final String members, final Path directory, final TreeMachine tree)
+    {
+        return Steady.of(SynodNode.builder(NodeSetup.of(ZooKeeperGateway.withLongRequests(
+            NodeConfig.defaults(id, members, directory.resolve("member" + id)).withDurability(Durability.WRITTEN))))
+            ::option).stateMachine(ZooKeeperGateway.host(tree)).start();
+    }
+
     private static SynodServer launch(
         final int id, final String members, final Path directory, final TreeMachine tree, final GatewayConfig config)
         throws IOException
     {
-        final SynodNode node = Steady.of(SynodNode.builder(NodeSetup.of(ZooKeeperGateway.withLongRequests(
-            NodeConfig.defaults(id, members, directory.resolve("member" + id)).withDurability(Durability.WRITTEN))))
-            ::option).stateMachine(ZooKeeperGateway.host(tree)).start();
+        final SynodNode node = startNode(id, members, directory, tree);
         if (IS_APART && config.tls == null)
         {
             final SynodClient client = SynodClient.connect(ClientConfig.defaults(members));
@@ -127,11 +133,18 @@ final class SynodServer implements AutoCloseable
         {
             servers.add(start(i, members, directory, new TreeMachine(), tls));
         }
-        if (IS_APART && tls == null)
-        {
-            servers.forEach(SynodServer::awaitServing);
-        }
+        servers.forEach(tls == null ? SynodServer::awaitServing : SynodServer::awaitCurrent);
         return servers;
+    }
+
+    /** Waits as {@link #awaitServing} does, but without a connection, which would need a certificate. */
+    private void awaitCurrent()
+    {
+        final IdleStrategy idle = new SleepingMillisIdleStrategy(1);
+        while (!ZooKeeperGateway.isCurrent(node.localMember()))
+        {
+            idle.idle();
+        }
     }
 
     CompletableFuture<Void> status()
