@@ -175,9 +175,11 @@ public interface OrderedLog extends AutoCloseable
      * then reports the gap. With any other start, reading begins at the oldest retained command.
      * <p>
      * Unless the start is {@link Start#beginning}, this method blocks while it looks up the name and saves its first
-     * position, for at most 30 seconds. That requires a leader of release 0.1.0 or later. A position beyond the end of
-     * the log cannot be saved. So if the start is a future time, the current end of the log is saved instead. If it is
-     * a future sequence, nothing is saved until the log reaches that sequence.
+     * position, for at most 30 seconds. That requires a leader of release 0.1.0 or later. The name keeps that start
+     * even if the reader is closed before its first command. This includes a future sequence or time, once all members
+     * run release 1.1.0 or later. Until a future time has come, the subscription is not {@linkplain
+     * Subscription#isServed served}. {@link Start#beginning} is saved in the background, and on close if a leader
+     * responds within a second.
      *
      * @param name    1 to 64 printable ASCII characters, without spaces.
      * @param start   where to start if the name is new.

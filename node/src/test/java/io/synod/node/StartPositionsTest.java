@@ -4,6 +4,7 @@ package io.synod.node;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -194,6 +195,29 @@ final class StartPositionsTest
             append(node);
             assertEquals(9, first(ahead).sequence());
             assertThrows(IllegalArgumentException.class, () -> client.subscribe("a b", Start.now(), handler));
+        }
+    }
+
+    @Test
+    void aNameKeepsAStartThatTheLogHasNotReached() throws Exception
+    {
+        try (TestCluster cluster = new TestCluster(directory, 1, null); SynodClient client = connect(cluster))
+        {
+            final SynodNode node = cluster.node(0);
+            append(client);
+            final Instant soon = Instant.now().plusSeconds(3).truncatedTo(ChronoUnit.MICROS);
+            client.subscribe("sequence", Start.sequence(3), handler).close();
+            node.listen("time", Start.time(soon), handler).close();
+            append(client);
+            append(client);
+            assertEquals(3, first(node.subscribe("sequence", Start.beginning(), handler)).sequence());
+
+            final Subscription resumed = client.subscribe("time", Start.beginning(), handler);
+            TestCluster.await("the time has come", () -> Instant.now().isAfter(soon.plusMillis(100)));
+            append(client);
+            final Message<byte[]> message = first(resumed);
+            assertFalse(message.time().isBefore(soon));
+            assertEquals(firstFrom(node, Start.time(soon)), message.sequence());
         }
     }
 

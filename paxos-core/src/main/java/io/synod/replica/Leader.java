@@ -18,6 +18,7 @@ import io.synod.role.PeerCursor;
 import io.synod.role.Pipeline;
 import io.synod.role.Proposer;
 import io.synod.session.Claimant;
+import io.synod.session.FutureStart;
 import io.synod.session.ProducerClaim;
 import io.synod.session.ProducerTable;
 
@@ -34,6 +35,7 @@ final class Leader extends ReplicaPart
     private final PeerStreams streams;
     private final MembershipRules rules;
     final PositionRules positions;
+    private final StartRules starts;
     private final HandOver handOver;
     private final Successor successor;
     final Preference preference;
@@ -57,6 +59,7 @@ final class Leader extends ReplicaPart
         streams = new PeerStreams(this);
         rules = new MembershipRules(config, membership, step, links);
         positions = new PositionRules(log.positions, pipeline, this::proposePosition);
+        starts = new StartRules(journal, log.positions, pipeline, proposer);
         successor = new Successor(this);
         preference = new Preference(this);
         abstention = new Abstention(this);
@@ -233,12 +236,12 @@ final class Leader extends ReplicaPart
     long savePosition(
         final DirectBuffer name, final int offset, final int length, final long nextSequence, final Claimant claimant)
     {
-        if (nextSequence > proposer.nextSequence())
+        if (FutureStart.isTime(nextSequence))
         {
-            // The client has read commands that are not in this chain, so there is a later leader.
-            return Proposal.NOT_LEADER;
+            return positions.saveStartTime(name, offset, length, FutureStart.timeNs(nextSequence), claimant);
         }
-        return positions.save(name, offset, length, nextSequence, claimant);
+        final long position = starts.positionFor(name, offset, length, nextSequence, step.timeNs());
+        return position < 0 ? position : positions.save(name, offset, length, position, claimant);
     }
 
     private long proposePosition(final long nextSequence, final DirectBuffer name, final int offset, final int length)

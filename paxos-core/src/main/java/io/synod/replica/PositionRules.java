@@ -79,6 +79,22 @@ final class PositionRules
         return claimant.mayChange(positions.owner(i)) ? move(i, nextSequence) : Proposal.NOT_OWNER;
     }
 
+    /** Makes an existing subscription skip the commands before a time. A missing one is created without that. */
+    long saveStartTime(
+        final DirectBuffer name, final int offset, final int length, final long timeNs, final Claimant claimant)
+    {
+        final int i = positions.find(name, offset, length);
+        final boolean isAllowed = i != SavedPositions.NOT_FOUND && (claimant.isAnonymous() ||
+            areOwnersDecided() && !positions.owner(i).isEmpty() && claimant.mayChange(positions.owner(i)));
+        if (!isAllowed)
+        {
+            // This moves nothing, and makes the request wait or fail as any other would.
+            return save(name, offset, length, FIRST_SEQUENCE, claimant);
+        }
+        final DirectBuffer record = positions.startTimeRecord(i, timeNs);
+        return entries.propose(OwnerRecord.NEXT_SEQUENCE, record, 0, record.capacity());
+    }
+
     private long move(final int i, final long nextSequence)
     {
         final long slot = entries.propose(nextSequence, positions.name(i), 0, positions.name(i).capacity());

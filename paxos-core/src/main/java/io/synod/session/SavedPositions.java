@@ -9,11 +9,13 @@ import io.synod.protocol.Entry;
 import io.synod.protocol.SubscriptionDescriptor;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
+import static java.nio.charset.StandardCharsets.US_ASCII;
 
 /**
  * The position of each named subscription: the sequence of the next command that it needs. A position only moves
  * forward, until the subscription is removed, so late or duplicate updates have no effect. A subscription may have an
- * owner; see {@link OwnerRecord}.
+ * owner; see {@link OwnerRecord}. A record of the same form, under a key that no name has, holds a start time that the
+ * log had not reached. It is dropped when a position is saved at or after that time.
  */
 public final class SavedPositions
 {
@@ -33,6 +35,9 @@ public final class SavedPositions
         private String owner = "";
         /** The name's hash for an {@link OwnerRecord}. Computed lazily, as only clusters with credentials use it. */
         private byte[] key;
+        private long startTimeNs;
+        /** Like {@link #key}, for the record with the start time. */
+        private byte[] startKey;
 
         private Saved(final DirectBuffer from, final int offset, final int length)
         {
@@ -47,6 +52,21 @@ public final class SavedPositions
                 key = OwnerRecord.keyOf(name.byteArray());
             }
             return key;
+        }
+
+        private byte[] startKey()
+        {
+            if (startKey == null)
+            {
+                final String text = "start " + name.getStringWithoutLengthAscii(0, name.capacity());
+                startKey = OwnerRecord.keyOf(text.getBytes(US_ASCII));
+            }
+            return startKey;
+        }
+
+        private DirectBuffer startRecord(final long newStartTimeNs)
+        {
+            return OwnerRecord.of(startKey(), Long.toString(newStartTimeNs));
         }
     }
 
@@ -89,6 +109,7 @@ public final class SavedPositions
         final Saved saved = all[i];
         saved.nextSequence = Math.max(saved.nextSequence, nextSequence);
         saved.timeNs = timeNs;
+        saved.startTimeNs = timeNs < saved.startTimeNs ? saved.startTimeNs : 0;
     }
 
     private void applyOwner(final DirectBuffer record, final int offset, final int length)
@@ -98,6 +119,11 @@ public final class SavedPositions
             if (OwnerRecord.hasKey(record, offset, saved.key()))
             {
                 saved.owner = OwnerRecord.owner(record, offset, length);
+                return;
+            }
+            if (OwnerRecord.hasKey(record, offset, saved.startKey()))
+            {
+                saved.startTimeNs = Long.parseLong(OwnerRecord.owner(record, offset, length));
                 return;
             }
         }
@@ -199,6 +225,18 @@ public final class SavedPositions
         return OwnerRecord.of(all[i].key(), owner);
     }
 
+    /** The time before which a subscription skips all commands, until its position reflects that; otherwise 0. */
+    public long startTimeNs(final int i)
+    {
+        return all[i].startTimeNs;
+    }
+
+    /** Returns the record that sets the {@link #startTimeNs} of the name at index {@code i}. */
+    public DirectBuffer startTimeRecord(final int i, final long timeNs)
+    {
+        return all[i].startRecord(timeNs);
+    }
+
     /** The lowest position at or above {@code sequence}; {@code Long.MAX_VALUE} if there is none. */
     public long leastFrom(final long sequence)
     {
@@ -216,11 +254,11 @@ public final class SavedPositions
 
     /**
      * Serializes the table for a snapshot and for {@link #load}. Each position is its time (8 bytes) followed by a
-     * {@link SubscriptionDescriptor}. If the name has an owner, its {@link OwnerRecord} follows in the same form.
+     * {@link SubscriptionDescriptor}. The records of its owner and its start time, if any, follow in the same form.
      */
     public DirectBuffer copy()
     {
-        final UnsafeBuffer copy = new UnsafeBuffer(new byte[2 * all.length * MAX_COPIED_LENGTH]);
+        final UnsafeBuffer copy = new UnsafeBuffer(new byte[3 * all.length * MAX_COPIED_LENGTH]);
         int at = 0;
         for (final Saved saved : all)
         {
@@ -228,6 +266,10 @@ public final class SavedPositions
             if (!saved.owner.isEmpty())
             {
                 at = put(copy, at, 0, OwnerRecord.NEXT_SEQUENCE, OwnerRecord.of(saved.key(), saved.owner));
+            }
+            if (saved.startTimeNs != 0)
+            {
+                at = put(copy, at, 0, OwnerRecord.NEXT_SEQUENCE, saved.startRecord(saved.startTimeNs));
             }
         }
         return new UnsafeBuffer(copy, 0, at);
@@ -262,7 +304,7 @@ public final class SavedPositions
         for (final Saved saved : all)
         {
             digest = 31 * (31 * (31 * digest + saved.name.hashCode()) + saved.nextSequence) + saved.timeNs;
-            digest += saved.owner.hashCode();
+            digest += saved.owner.hashCode() + saved.startTimeNs;
         }
         return digest;
     }

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import io.synod.protocol.Proposal;
 import io.synod.quorum.Membership;
 import io.synod.session.Claimant;
+import io.synod.session.FutureStart;
 import io.synod.session.SavedPositions;
 import io.synod.testkit.DirectCluster;
 
@@ -74,6 +75,48 @@ final class SavePositionTest
         assertTrue(save(leader, "a", 11) > 0);
         assertEquals(11, leader.offer(session, 11, command, 0, 8));
         assertTrue(save(leader, "a", 12) > 0, "a command in the open batch counts");
+    }
+
+    @Test
+    void aStartBeyondTheEndIsSavedAndResumedButNotAdvanced()
+    {
+        assertTrue(finish(() -> saveAs(ANN, FutureStart.ofSequence(50))) > 0);
+        assertTrue(finish(() -> saveAs(ANN, 1)) > 0);
+        assertTrue(finish(() -> saveAs(ANN, 50)) > 0);
+        assertEquals(Proposal.NOT_LEADER, saveAs(ANN, 51));
+        assertEquals(Proposal.NOT_OWNER, finish(() -> saveAs(BOB, FutureStart.ofSequence(60))));
+        assertEverywhere("ann", 50);
+    }
+
+    @Test
+    void aStartTimeBecomesThePositionOfItsFirstCommand()
+    {
+        final long startNs = (leader.timeNs() / SECOND_NS + 4) * SECOND_NS;
+        assertTrue(finish(() -> saveAs(ANN, 11)) > 0);
+        assertEquals(Proposal.NOT_OWNER, finish(() -> saveAs(BOB, FutureStart.ofTime(startNs))));
+        assertTrue(finish(() -> saveAs(ANN, FutureStart.ofTime(startNs))) > 0);
+        assertEquals(11, leader.offer(session, 11, command, 0, 8));
+        assertEquals(Proposal.NOT_LEADER, saveAs(ANN, 1), "the time has not come");
+
+        final SavedPositions restored = new SavedPositions();
+        restored.load(leader.positions().copy());
+        assertEquals("ann " + startNs, restored.owner(0) + " " + restored.startTimeNs(0));
+
+        cluster.run(4 * SECOND_NS);
+        assertEquals(12, leader.offer(session, 12, command, 0, 8));
+        assertTrue(finish(() -> saveAs(ANN, 1)) > 0);
+        assertEverywhere("ann", 12);
+        assertEquals(0, leader.positions().startTimeNs(0));
+    }
+
+    @Test
+    void aNameThatWaitsForItsStartTimeCanBeRemoved()
+    {
+        assertTrue(finish(() -> saveAs(ANN, 11)) > 0);
+        assertTrue(finish(() -> saveAs(ANN, FutureStart.ofTime(Long.MAX_VALUE))) > 0);
+        assertTrue(finish(() -> saveAs(ANN, 0)) > 0);
+        assertTrue(finish(() -> saveAs(BOB, 2)) > 0);
+        assertEverywhere("bob", 2);
     }
 
     private long saveAs(final Claimant claimant, final long nextSequence)

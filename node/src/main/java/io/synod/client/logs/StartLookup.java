@@ -18,11 +18,16 @@ import io.synod.client.aeron.PollingThreads;
 import io.synod.client.aeron.RemoteClient;
 import io.synod.client.aeron.WaitCause;
 import io.synod.failure.Reason;
+import io.synod.session.FutureStart;
+import io.synod.transport.client.MemberStatus;
+import io.synod.transport.client.RequestOutbox;
 import io.synod.transport.client.StartFound;
 
 /** Looks up where a subscription starts, blocking. All its requests share one connection and one deadline. */
 final class StartLookup implements AutoCloseable
 {
+    private static final long RETRY_NS = 500_000_000L;
+
     private final IdleStrategy idle = PollingThreads.newBlockingIdleStrategy();
     private final long beganNs = System.nanoTime();
     private final RemoteClient client;
@@ -49,6 +54,21 @@ final class StartLookup implements AutoCloseable
     {
         finder.findTime(memberId, timeNs);
         return awaitResult().sequence();
+    }
+
+    /** Whether the leader can save a {@link FutureStart}. */
+    boolean supportsFutureStarts()
+    {
+        final boolean[] isSupported = new boolean[1];
+        final AdminRequests requests = client.core().admin();
+        requests.ask(AdminRequests.LEADER, RETRY_NS, RequestOutbox::sendAskStatus, MemberStatus.class,
+            (memberId, status) ->
+            {
+                isSupported[0] = status.featureLevel >= FutureStart.FEATURE_LEVEL;
+                return true;
+            });
+        await(() -> !requests.isWaiting());
+        return isSupported[0];
     }
 
     /** Saves a position. A refusal is ignored here, because the subscription asks again and reports it. */

@@ -14,6 +14,7 @@ import io.synod.Subscription;
 import io.synod.client.AdminRequests;
 import io.synod.client.aeron.NamedSubscription;
 import io.synod.client.aeron.RemoteClient;
+import io.synod.session.FutureStart;
 import io.synod.transport.client.StartFound;
 
 /**
@@ -94,10 +95,17 @@ public record Starts(OrderedLog log, Supplier<RemoteClient> clients, int memberI
                 case TIME -> lookup.findTime(AdminRequests.ALL, timeNs(start));
                 default -> end.sequence();
             };
-            // A leader does not save a position beyond the end of its log.
-            if (start.kind() != Start.Kind.SEQUENCE || sequence <= end.sequence())
+            final boolean isLaterSequence = start.kind() == Start.Kind.SEQUENCE && sequence > end.sequence();
+            final boolean mayBeLaterTime = start.kind() == Start.Kind.TIME && sequence >= end.sequence();
+            // A leader does not save an ordinary position beyond the end of its log.
+            if (!isLaterSequence)
             {
                 lookup.save(name, sequence);
+            }
+            if ((isLaterSequence || mayBeLaterTime) && lookup.supportsFutureStarts())
+            {
+                lookup.save(
+                    name, isLaterSequence ? FutureStart.ofSequence(sequence) : FutureStart.ofTime(timeNs(start)));
             }
             return sequence;
         }
