@@ -9,6 +9,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
+import io.synod.scripts.ReplacedSnapshotTest;
+
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -30,6 +32,9 @@ class AttachedFileMutantTest
         Mutant.of("A startup deletes the files of snapshots", RULE, STORE,
             "pool.hold(info.fileName(), reader.fileTable().distinct());", ""),
         Mutant.of("A finished transfer keeps its files", RULE, STORE, "pool.release(FilePool.TRANSFER);", ""));
+    private static final List<Mutant> REPLACEMENTS = List.of(
+        Mutant.of("A snapshot replaces one of its slot without being read back", "protocol-truncation.md", STORE,
+            "file.verify(info);", ""));
 
     @Test
     void survivesEachFaultAtEachPoint() throws IOException
@@ -52,6 +57,7 @@ class AttachedFileMutantTest
     @TestFactory
     List<DynamicTest> killsEveryMutant()
     {
-        return MutantSuite.of(getClass(), MutantGroup.of(AttachedFileSeeds.class, MUTANTS, SEEDS).from(0));
+        return MutantSuite.of(getClass(), MutantGroup.of(AttachedFileSeeds.class, MUTANTS, SEEDS).from(0),
+            MutantGroup.of(ReplacedSnapshotTest.class, REPLACEMENTS, 1));
     }
 }
