@@ -5,10 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 import io.synod.OrderedLog;
+import io.synod.failure.Reason;
 import io.synod.kafka.protocol.Futures;
+import io.synod.support.Causes;
 import io.synod.topics.format.LargeRecord;
 
 /**
@@ -18,6 +22,7 @@ import io.synod.topics.format.LargeRecord;
 record LargeWrites(OrderedLog log, int maxCommandLength)
 {
     private static final long FRAGMENT_SECONDS = 30;
+    private static final Executor LATER = CompletableFuture.delayedExecutor(5, TimeUnit.MILLISECONDS, Runnable::run);
 
     /**
      * A record that is too long for one command.
@@ -53,9 +58,31 @@ record LargeWrites(OrderedLog log, int maxCommandLength)
     {
         final byte[] fragment = record.fragment(command, from, maxCommandLength);
         final int next = from + fragment.length - LargeRecord.HEADER_LENGTH;
-        return Futures.attempt(() -> log.appendAsync(fragment)).orTimeout(FRAGMENT_SECONDS, TimeUnit.SECONDS)
+        final CompletableFuture<Long> stored = new CompletableFuture<>();
+        offer(fragment, stored);
+        return stored.orTimeout(FRAGMENT_SECONDS, TimeUnit.SECONDS)
             .thenApply(sequence -> record.firstSequence() == 0 ? sequence : record.firstSequence())
             .thenCompose(first -> next == command.length ?
             CompletableFuture.completedFuture(first) : append(record.startingAt(first), command, next));
+    }
+
+    /** Retries while the client's queue is full: it may have less memory than the gateway has for records. */
+    private void offer(final byte[] fragment, final CompletableFuture<Long> stored)
+    {
+        final Future<?> unused = Futures.attempt(() -> log.appendAsync(fragment)).whenComplete((sequence, ex) ->
+        {
+            if (ex == null)
+            {
+                stored.complete(sequence);
+            }
+            else if (Causes.hasReason(ex, Reason.BACK_PRESSURED) && !stored.isDone())
+            {
+                LATER.execute(() -> offer(fragment, stored));
+            }
+            else
+            {
+                stored.completeExceptionally(ex);
+            }
+        });
     }
 }
