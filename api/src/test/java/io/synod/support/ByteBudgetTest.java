@@ -43,7 +43,7 @@ final class ByteBudgetTest
         while (thread.getState() != Thread.State.WAITING)
         {
             assertFalse(taking.isDone());
-            Thread.onSpinWait();
+            Thread.yield();
         }
         return thread;
     }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -67,11 +68,11 @@ final class CarelessApplication
     private final AtomicLong bytes = new AtomicLong();
     /** Callbacks and handlers hold the read lock while they append, so that the round can wait for the last ones. */
     private final ReadWriteLock appending = new ReentrantReadWriteLock();
+    private final CountDownLatch over = new CountDownLatch(1);
     private final long startNs;
     private int starts;
     /** The log that the writers flood; null if there is no flood. */
     private volatile Handle flooded;
-    private volatile boolean isOver;
 
     private CarelessApplication(final Path directory, final long seed)
     {
@@ -141,6 +142,17 @@ final class CarelessApplication
             Causes.hasReason(thrown, Reason.INTERRUPTED);
     }
 
+    /** Blocks as a slow application does, but not beyond the end of the round. */
+    void block(final long ms) throws InterruptedException
+    {
+        over.await(ms, TimeUnit.MILLISECONDS);
+    }
+
+    private boolean isOver()
+    {
+        return over.getCount() == 0;
+    }
+
     Handle anyLog(final Random choices)
     {
         return logs.get(choices.nextInt(LOGS));
@@ -160,7 +172,7 @@ final class CarelessApplication
             appending.readLock().lock();
             try
             {
-                future = isOver ? null : new CarelessWriter(this, "callback " + seed, seed).appendOne(handle);
+                future = isOver() ? null : new CarelessWriter(this, "callback " + seed, seed).appendOne(handle);
             }
             finally
             {
@@ -205,7 +217,7 @@ final class CarelessApplication
     {
         final Thread thread = new Thread(() ->
         {
-            while (!isOver)
+            while (!isOver())
             {
                 attempt(step);
             }
@@ -225,7 +237,7 @@ final class CarelessApplication
         {
             writer.step();
         }
-        Thread.sleep(1);
+        block(1);
     }
 
     /** Closes a member or a client for a moment. For a flood, closes two members, so that there is no leader. */
@@ -274,7 +286,7 @@ final class CarelessApplication
     {
         for (long left = ms; left > 0; left -= 20)
         {
-            Thread.sleep(20);
+            block(20);
             if (random.nextInt(4) == 0)
             {
                 threads.get(random.nextInt(threads.size())).interrupt();
@@ -286,7 +298,7 @@ final class CarelessApplication
     /** Every call must return, every future must complete, and every member must have the same whole log. */
     private void finish() throws Exception
     {
-        isOver = true;
+        over.countDown();
         for (final Thread thread : threads)
         {
             thread.join(Bus.LONG.toMillis());

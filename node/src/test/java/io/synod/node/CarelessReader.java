@@ -72,11 +72,14 @@ final class CarelessReader implements AutoCloseable
             }
             switch (kind)
             {
-                case 20 -> application.attempt(() -> Thread.sleep(choices.nextInt(300)));
+                case 20 -> application.attempt(() -> application.block(choices.nextInt(300)));
                 case 21, 22 -> Thread.currentThread().interrupt();
                 case 23 -> application.attempt(() -> CloseHelper.close(own.get()));
                 case 24 -> CarelessApplication.throwOnPurpose();
-                default -> Thread.onSpinWait();
+                default ->
+                {
+                    // Most commands are handled properly.
+                }
             }
         }
     }
@@ -105,7 +108,7 @@ final class CarelessReader implements AutoCloseable
             log.listen("reader" + random.nextLong(), start, Codec.bytes(), handler::onMessage);
         handler.own.set(listener);
         listeners.add(listener);
-        Thread.sleep(random.nextInt(400));
+        application.block(random.nextInt(400));
     }
 
     private void poll(final Handler handler, final Start start) throws InterruptedException

@@ -133,7 +133,6 @@ final class CarelessWriter
         application.ledger.add(new CallLedger.Call(name + " on " + log, fingerprints, isQuery, length > LIMIT, future));
     }
 
-    /** Most futures are ignored. */
     @SuppressWarnings("FutureReturnValueIgnored")
     private void misuse(final CarelessApplication.Handle handle, final CompletableFuture<?> future)
         throws InterruptedException
@@ -144,12 +143,15 @@ final class CarelessWriter
             case 0 -> future.cancel(true);
             case 1 -> future.orTimeout(random.nextInt(5), TimeUnit.MILLISECONDS);
             case 2 -> awaitBriefly(future);
-            case 3 -> future.thenRun(() -> application.attempt(() -> Thread.sleep(Math.floorMod(seed, 300))));
+            case 3 -> future.thenRun(() -> application.attempt(() -> application.block(Math.floorMod(seed, 300))));
             case 4, 5 -> future.thenRun(() -> Thread.currentThread().interrupt());
             case 6, 7, 8 -> future.thenRun(CarelessApplication::throwOnPurpose);
             case 9, 10, 11, 12 -> future.whenComplete((result, failure) -> application.appendOne(handle, seed, false));
             case 13, 14 -> future.thenRun(() -> application.appendOne(handle, seed, true));
-            default -> Thread.onSpinWait();
+            default ->
+            {
+                // Most futures are ignored.
+            }
         }
     }
 
@@ -220,7 +222,7 @@ final class CarelessWriter
                     record(series, List.of(fingerprint), false, futures.get(id));
                 }
                 again.poll((requestId, sequence, durability) -> futures.get(requestId).complete(sequence));
-                Thread.sleep(1);
+                application.block(1);
             }
         }
         finally
