@@ -5,6 +5,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import org.agrona.concurrent.YieldingIdleStrategy;
 import org.junit.jupiter.api.Test;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -43,7 +44,7 @@ final class ByteBudgetTest
         while (thread.getState() != Thread.State.WAITING)
         {
             assertFalse(taking.isDone());
-            Thread.yield();
+            YieldingIdleStrategy.INSTANCE.idle();
         }
         return thread;
     }
