@@ -3,7 +3,8 @@ package io.synod.client;
 
 /**
  * The intervals of a client's keep-alives and connection attempts. They grow with the number of clients that share this
- * process's channels to the members, so that thousands of idle clients cost the members little.
+ * process's channels to the members, so that thousands of idle clients cost the members little. They also
+ * grow while the path to a member is congested, so that they leave a narrow link to the commands.
  */
 final class KeepAliveIntervals
 {
@@ -42,16 +43,21 @@ final class KeepAliveIntervals
         sessionTimeoutNs = timeoutNs;
     }
 
-    /** The time added to the keep-alive interval if many clients share the channels; at most 1/4 session timeout. */
-    private long addedNs()
+    /** The time added to the keep-alive interval for a member. */
+    private long addedNs(final int memberId)
     {
-        return Math.max(0, Math.min(links.sharers() * sharedIntervalNs, sessionTimeoutNs / 4) -
-            times.keepAliveIntervalNs());
+        return extensionTo(Math.max(links.sharers() * sharedIntervalNs, links.quietNs(memberId)));
     }
 
-    long connectIntervalNs()
+    /** The time that extends the keep-alive interval to {@code wantedNs}, but to at most 1/4 session timeout. */
+    private long extensionTo(final long wantedNs)
     {
-        return times.connectIntervalNs() + addedNs() / 4;
+        return Math.max(0, Math.min(wantedNs, sessionTimeoutNs / 4) - times.keepAliveIntervalNs());
+    }
+
+    long connectIntervalNs(final int memberId)
+    {
+        return times.connectIntervalNs() + Math.max(addedNs(memberId) / 4, links.quietNs(memberId) / 2);
     }
 
     /**
@@ -59,34 +65,34 @@ final class KeepAliveIntervals
      * just created opens within milliseconds. It then grows, up to a limit that is higher if the client already has a
      * leader.
      */
-    long searchIntervalNs(final long connectingNs, final boolean hasLeader)
+    long searchIntervalNs(final int memberId, final long connectingNs, final boolean hasLeader)
     {
         final long firstNs = Math.max(FIRST_SEARCH_INTERVAL_NS, links.sharers() * SHARED_INTERVAL_NS);
         // Until a member has responded, the other intervals do not grow with the number of clients. Hundreds of new
         // clients would then flood members that are already too slow to respond.
-        final long limitNs = Math.max(hasLeader ? memberTimeoutNs() : connectIntervalNs(),
+        final long limitNs = Math.max(hasLeader ? memberTimeoutNs(memberId) : connectIntervalNs(memberId),
             sessionTimeoutNs == 0 ? links.sharers() * NAMED_INTERVAL_NS : 0);
-        return Math.min(Math.max(firstNs, connectingNs / 4), limitNs);
+        return Math.min(Math.max(firstNs, Math.max(connectingNs / 4, links.quietNs(memberId) / 2)), limitNs);
     }
 
     /**
      * Returns whether a keep-alive is due. For named logs, all keep-alives fall due at the same moments, so that they
      * share datagrams and wake the threads only once.
      */
-    boolean isKeepAliveDue(final long sentNs, final long nowNs)
+    boolean isKeepAliveDue(final int memberId, final long sentNs, final long nowNs)
     {
-        final long intervalNs = times.keepAliveIntervalNs() + addedNs();
-        return links.isNamedLog() ?
+        final long intervalNs = times.keepAliveIntervalNs() + addedNs(memberId);
+        return links.isNamedLog() && links.quietNs(memberId) == 0 ?
             Math.floorDiv(nowNs, intervalNs) != Math.floorDiv(sentNs, intervalNs) : nowNs - sentNs >= intervalNs;
     }
 
     /**
      * Returns the member timeout. It grows with the keep-alive interval, because an idle member sends nothing but
-     * responses to keep-alives.
+     * responses to keep-alives. On a congested path, it also allows for the retransmission of a response.
      */
-    long memberTimeoutNs()
+    long memberTimeoutNs(final int memberId)
     {
-        return times.memberTimeoutNs() + addedNs();
+        return times.memberTimeoutNs() + addedNs(memberId) + links.quietNs(memberId);
     }
 
     /**
@@ -95,6 +101,7 @@ final class KeepAliveIntervals
      */
     long keepAliveSentNs(final long nowNs)
     {
-        return links.isNamedLog() ? nowNs : nowNs - (nowNs * SPREAD >>> Integer.SIZE) % (addedNs() / 2 + 1);
+        final long spreadNs = extensionTo(links.sharers() * sharedIntervalNs) / 2;
+        return links.isNamedLog() ? nowNs : nowNs - (nowNs * SPREAD >>> Integer.SIZE) % (spreadNs + 1);
     }
 }

@@ -49,6 +49,27 @@ public interface MemberLinks
         return 0;
     }
 
+    /**
+     * A running count of the datagrams from a member on the subscription's stream. They may be parts of a message, or
+     * be for another subscription on the same stream.
+     */
+    default long datagrams(final int memberId)
+    {
+        return 0;
+    }
+
+    /** A running count of the bytes of commands among these datagrams. */
+    default long commandBytes(final int memberId)
+    {
+        return 0;
+    }
+
+    /** The least time between keep-alives; 0 unless the network path is congested. */
+    default long quietNs(final int memberId)
+    {
+        return 0;
+    }
+
     /** The longest command that fits into a frame, in bytes. It never changes. */
     int maxCommandLength();
 

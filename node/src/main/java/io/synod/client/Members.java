@@ -187,7 +187,7 @@ public final class Members
 
     private int sendDue(final KnownMember member, final long sessionId, final long ackedThrough)
     {
-        if (member.isServing && nowNs - member.heardNs >= intervals.memberTimeoutNs())
+        if (member.isServing && nowNs - member.heardNs >= intervals.memberTimeoutNs(member.memberId))
         {
             markDisconnected(member);
         }
@@ -205,7 +205,7 @@ public final class Members
         // Send the first keep-alive right after connecting, because the session may be about to expire. If it has
         // already expired, the response reports that.
         final boolean isDue = sessionId != 0 && !member.isSessionReported ||
-            intervals.isKeepAliveDue(member.keepAliveSentNs, nowNs);
+            intervals.isKeepAliveDue(member.memberId, member.keepAliveSentNs, nowNs);
         if (isDue && links.outbox(member.memberId).sendKeepAlive(sessionId, ackedThrough))
         {
             member.keepAliveSentNs = intervals.keepAliveSentNs(nowNs);
@@ -219,11 +219,11 @@ public final class Members
     {
         if (isAdministrator && member.isRefusing)
         {
-            return intervals.memberTimeoutNs();
+            return intervals.memberTimeoutNs(member.memberId);
         }
         return links.isNamedLog() && member.connectingSinceNs != KnownMember.LONG_AGO ?
-            intervals.searchIntervalNs(nowNs - member.connectingSinceNs, leader != NOBODY) :
-            intervals.connectIntervalNs();
+            intervals.searchIntervalNs(member.memberId, nowNs - member.connectingSinceNs, leader != NOBODY) :
+            intervals.connectIntervalNs(member.memberId);
     }
 
     void onMemberState(final int memberId, final MemberState state)

@@ -21,13 +21,11 @@ import io.synod.transport.client.SubscriptionCredit;
 @Internal
 public final class SubscriberCore extends MemberCore implements CommandsInbox
 {
-    private static final int TIMEOUTS_BEHIND = 2;
-    private static final int MAX_BACKOFF = 5;
-
     /** How long members get to repair the next command before {@link #isDamaged} reports it. */
     private static final long REPAIR_WAIT_NS = 5_000_000_000L;
 
     private final Truncations truncations;
+    private final FeedWatch watch;
     private final CommandHandler handler;
     private final BatchCursor cursor = new BatchCursor();
     /** Null until an entry arrives in parts, and after {@link #trim}. */
@@ -40,13 +38,6 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     private int serving;
     private long subscriptionId;
     private boolean isSubscribed;
-    private long heardNs;
-    private long progressNs;
-    /** How often the member timeout has been doubled; see {@link #backOffIfLate}. */
-    private int backoff;
-    /** The attempts after {@code lateId} and through {@code timedOutId} may yet prove to have timed out too early. */
-    private long lateId;
-    private long timedOutId;
     private int deliveriesLeft;
     /** The {@link SubscriptionCredit} bytes used by the current attempt. The member stops at {@code byteLimit}. */
     private long spent;
@@ -73,6 +64,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
         super(links, times);
         this.handler = handler;
         truncations = new Truncations(members, times.memberTimeoutNs());
+        watch = new FeedWatch(links, times.memberTimeoutNs());
         nextSequence = fromSequence;
         serving = preferred;
     }
@@ -96,19 +88,18 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
 
     public int work()
     {
+        if (isSubscribed && watch.takeArrivals(serving, nowNs))
+        {
+            members.onCommands(serving);
+        }
         int workCount = members.work(0, 0);
         if (unwantedAt != Members.NOBODY && links.outbox(unwantedAt).sendUnsubscribe(unwantedId))
         {
             unwantedAt = Members.NOBODY;
             workCount++;
         }
-        if (nextSequence > members.decidedSequence())
+        if (isSubscribed && (!members.isServing(serving) || watch.isSilent(nowNs) || watch.isBehind(serving, nowNs)))
         {
-            backoff = 0;
-        }
-        if (isSubscribed && isStale())
-        {
-            timedOutId = subscriptionId;
             switchMember();
         }
         workCount += isSubscribed || isTruncated() || isReplaced() ? 0 : subscribe();
@@ -178,30 +169,6 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
         damagedAt = MemberSet.with(damagedAt, memberId);
     }
 
-    private boolean isStale()
-    {
-        final long timeoutNs = times.memberTimeoutNs() << backoff;
-        final boolean isBehind = members.decidedSequence() >= nextSequence &&
-            nowNs - progressNs >= TIMEOUTS_BEHIND * timeoutNs;
-        // If commands are late, so are the responses to keep-alives.
-        final boolean isGone = !members.isServing(serving) && (backoff == 0 || members.isRefusing(serving));
-        return isGone || nowNs - heardNs >= timeoutNs || isBehind;
-    }
-
-    /**
-     * Doubles the timeout, until the subscription has caught up, if an attempt gets commands after it has timed out. On
-     * a slow link or CPU, the commands of each abandoned attempt delay the next attempt, and other subscriptions. With
-     * a fixed timeout, they would all time out forever.
-     */
-    private void backOffIfLate(final long subscription)
-    {
-        if (subscription > lateId && subscription <= timedOutId)
-        {
-            lateId = subscription;
-            backoff = Math.min(MAX_BACKOFF, backoff + 1);
-        }
-    }
-
     private void switchMember()
     {
         isSubscribed = false;
@@ -228,10 +195,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
         isSubscribed = true;
         spent = 0;
         byteLimit = SubscriptionCredit.INITIAL;
-        assembledLength = 0;
-        assembledSequence = 0;
-        heardNs = nowNs;
-        progressNs = nowNs;
+        watch.onSubscribe(serving, nowNs);
         return 1;
     }
 
@@ -262,32 +226,51 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
         return nextSequence;
     }
 
+    /**
+     * Takes the next commands from any attempt, because decided commands are the same on all members. What is on its
+     * way when an attempt ends delays the next attempt, so discarding it could prevent all progress on a narrow link.
+     */
     @Override
     public boolean onCommands(final int memberId, final long subscription, final CommandsPart part)
     {
-        if (isReplaced())
+        if (isReplaced() || isTruncated())
         {
             return true;
         }
-        if (!checkWanted(memberId, subscription))
+        final boolean isWanted = checkWanted(memberId, subscription);
+        if (memberId == serving)
         {
-            backOffIfLate(subscription);
-            onUnwantedCommands(memberId);
-            return true;
+            watch.onFed(nowNs);
         }
-        heardNs = nowNs;
         members.onCommands(memberId);
-        damagedAt = MemberSet.without(damagedAt, memberId);
-        if (part.firstSequence() > nextSequence)
+        damagedAt = isWanted ? MemberSet.without(damagedAt, memberId) : damagedAt;
+        if (followsGap(part))
         {
-            // Commands were lost in transit, so subscribe again from the next one.
-            isSubscribed = false;
+            // If commands of the current attempt were lost in transit, subscribe again from the next one.
+            isSubscribed &= !isWanted;
             return true;
         }
-        final boolean isTaken = part.totalLength() == part.length() ?
-            deliver(part.buffer(), part.offset(), part.length(), part) : assemble(part);
-        spent += isTaken ? SubscriptionCredit.costOf(part.length()) : 0;
+        final boolean isTaken = isDelivered(part) || take(part);
+        spent += isTaken && isWanted ? SubscriptionCredit.costOf(part.length()) : 0;
         return isTaken;
+    }
+
+    /** Whether commands before this part are missing, or earlier parts of the entry with the next command. */
+    private boolean followsGap(final CommandsPart part)
+    {
+        final int assembled = assembledSequence == part.firstSequence() ? assembledLength : 0;
+        return part.firstSequence() > nextSequence || !isDelivered(part) && part.partOffset() > assembled;
+    }
+
+    private boolean isDelivered(final CommandsPart part)
+    {
+        return nextSequence >= part.firstSequence() + part.commandCount();
+    }
+
+    private boolean take(final CommandsPart part)
+    {
+        return part.totalLength() == part.length() ?
+            deliver(part.buffer(), part.offset(), part.length(), part) : assemble(part);
     }
 
     /** Whether a message belongs to the current attempt. If not, schedules an Unsubscribe for its attempt. */
@@ -302,31 +285,13 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
         return isNow && isSubscribed;
     }
 
-    /**
-     * Counts commands of an earlier attempt as progress, if they come from the serving member. The current attempt's
-     * commands are queued after them, so a timeout would only start yet another attempt.
-     */
-    private void onUnwantedCommands(final int memberId)
-    {
-        if (memberId == serving)
-        {
-            heardNs = nowNs;
-            progressNs = nowNs;
-        }
-    }
-
     private boolean assemble(final CommandsPart part)
     {
         final int end = part.partOffset() + part.length();
-        if (part.partOffset() == 0 && assembledSequence != part.firstSequence())
+        if (assembledSequence != part.firstSequence())
         {
             assembledSequence = part.firstSequence();
             assembledLength = 0;
-        }
-        if (assembledSequence != part.firstSequence() || part.partOffset() > assembledLength)
-        {
-            isSubscribed = false;
-            return true;
         }
         if (end > assembledLength)
         {
@@ -334,27 +299,20 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
             assembledLimit = part.firstSequence() + part.commandCount();
             assembly.putBytes(part.partOffset(), part.buffer(), part.offset(), part.length());
             assembledLength = end;
-            progressNs = nowNs;
         }
         return end < part.totalLength() || deliver(assembly, 0, part.totalLength(), part);
     }
 
     private boolean deliver(final DirectBuffer buffer, final int offset, final int length, final CommandsPart part)
     {
-        if (deliveriesLeft <= 0)
-        {
-            // The reader is lagging, not the member.
-            progressNs = nowNs;
-        }
         cursor.wrap(buffer, offset, length, part.firstSequence()).skipTo(nextSequence);
         while (deliveriesLeft > 0 && cursor.next())
         {
             cursor.handTo(handler, part.timeNs());
             nextSequence++;
             deliveriesLeft--;
-            progressNs = nowNs;
         }
-        return nextSequence >= part.firstSequence() + part.commandCount();
+        return isDelivered(part);
     }
 
     @Override
@@ -363,7 +321,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     {
         if (checkWanted(memberId, subscription))
         {
-            heardNs = nowNs;
+            watch.onFeedState(members.decidedSequence() >= nextSequence, nowNs);
             if (refusal == Refusals.TRUNCATED)
             {
                 truncations.onTruncated(memberId, next, nowNs);

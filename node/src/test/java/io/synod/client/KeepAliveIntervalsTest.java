@@ -6,6 +6,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 final class KeepAliveIntervalsTest
 {
@@ -14,7 +16,7 @@ final class KeepAliveIntervalsTest
         final Said links = new Said();
         links.sharers = connections;
         return TimeUnit.NANOSECONDS.toMillis(new KeepAliveIntervals(links, ClientTimes.defaults())
-            .searchIntervalNs(TimeUnit.SECONDS.toNanos(waitedSeconds), false));
+            .searchIntervalNs(0, TimeUnit.SECONDS.toNanos(waitedSeconds), false));
     }
 
     @Test
@@ -22,6 +24,22 @@ final class KeepAliveIntervalsTest
     {
         assertEquals(4, searchIntervalMs(10, 0));
         assertEquals(50, searchIntervalMs(10, 60));
+    }
+
+    @Test
+    void aCongestedPathGetsFewerKeepAlivesButFourInASessionTimeout()
+    {
+        final Said links = new Said();
+        final KeepAliveIntervals intervals = new KeepAliveIntervals(links, ClientTimes.defaults());
+        links.quietNs = TimeUnit.SECONDS.toNanos(2);
+
+        intervals.sessionTimeoutNs(TimeUnit.SECONDS.toNanos(10));
+        assertFalse(intervals.isKeepAliveDue(0, 0, links.quietNs - 1));
+        assertTrue(intervals.isKeepAliveDue(0, 0, links.quietNs));
+        assertTrue(intervals.memberTimeoutNs(0) > 2 * links.quietNs);
+
+        intervals.sessionTimeoutNs(TimeUnit.SECONDS.toNanos(4));
+        assertTrue(intervals.isKeepAliveDue(0, 0, TimeUnit.SECONDS.toNanos(1)));
     }
 
     @Test

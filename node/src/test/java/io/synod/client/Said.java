@@ -29,6 +29,9 @@ final class Said implements MemberLinks
     int sharers = 1;
     int maxWholeLength = 1376;
     boolean isDelivered;
+    final long[] datagrams = new long[MEMBERS.length];
+    final long[] commandBytes = new long[MEMBERS.length];
+    long quietNs;
     private final RequestOutbox[] outboxes = { new Outbox(0), new Outbox(1) };
 
     /** The words since the last time; keep-alives and connects are left out. */
@@ -43,6 +46,24 @@ final class Said implements MemberLinks
     public int[] memberIds()
     {
         return MEMBERS;
+    }
+
+    @Override
+    public long datagrams(final int memberId)
+    {
+        return datagrams[memberId];
+    }
+
+    @Override
+    public long commandBytes(final int memberId)
+    {
+        return commandBytes[memberId];
+    }
+
+    @Override
+    public long quietNs(final int memberId)
+    {
+        return quietNs;
     }
 
     @Override

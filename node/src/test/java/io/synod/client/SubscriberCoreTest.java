@@ -2,18 +2,15 @@
 package io.synod.client;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import io.synod.protocol.Entry;
 import io.synod.testkit.Entries;
 import io.synod.transport.client.MemberState;
+import io.synod.transport.client.Refusals;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -25,6 +22,7 @@ final class SubscriberCoreTest
     private static final Entry FIRST = Entries.batch(2, 256, 1, 1, 1, 2);
     private static final Entry SECOND = Entries.batch(3, 256, 3, 1, 3, 4);
     private static final int ALL = 100;
+    private static final long TIMEOUT_NS = ClientTimes.defaults().memberTimeoutNs();
 
     private final Said said = new Said();
     private final List<Long> read = new ArrayList<>();
@@ -105,37 +103,128 @@ final class SubscriberCoreTest
         assertEquals(List.of(1L, 2L), read);
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {0, 1})
-    void waitsLongerWhileItsCommandsAreLate(final int creditWindow)
+    /** Lets half a member timeout pass, after which the members report that command 100 is decided. */
+    private void passWithCommandsDue(final int... memberIds)
     {
-        said.creditWindow = creditWindow;
-        final long timeoutNs = ClientTimes.defaults().memberTimeoutNs();
-        final MemberState ahead = new MemberState().leader(256, false).limits(1, 64, 4).log(2, 2, false);
-        // The commands of an attempt take five timeouts. Attempts alternate between the members.
-        final int delay = 5;
-        final Map<Integer, Integer> attemptsByArrival = new HashMap<>(Map.of(delay, 1));
-        for (int step = 1; step < 100 && read.isEmpty(); step++)
+        nowNs += TIMEOUT_NS / 2;
+        core.onTime(nowNs, ALL);
+        for (final int memberId : memberIds)
         {
-            nowNs += timeoutNs;
-            core.onTime(nowNs, ALL);
-            core.onMemberState(0, ahead);
-            core.onMemberState(1, ahead);
-            final Integer attempt = attemptsByArrival.get(step);
-            if (attempt != null)
-            {
-                core.onCommands((attempt - 1) % 2, attempt, whole(FIRST));
-            }
-            core.work();
-            if (said.take().stream().anyMatch(word -> word.contains(": subscribe")))
-            {
-                attemptsByArrival.put(step + delay, attemptsByArrival.size() + 1);
-            }
+            core.onMemberState(memberId, new MemberState().leader(256, false).limits(1, 64, 4).log(100, 100, false));
         }
-        assertEquals(List.of(1L, 2L), read);
+        core.work();
+    }
 
-        pass(timeoutNs, ALL);
-        assertFalse(core.isServed(), "once it has caught up, it leaves a silent member after one timeout");
+    @Test
+    void staysWithAMemberWhoseMessageTakesManyTimeouts()
+    {
+        for (int i = 0; i < 20; i++)
+        {
+            said.datagrams[0]++;
+            // Every other datagram follows a lost one.
+            said.commandBytes[0] += i % 2 * 1000;
+            passWithCommandsDue(1);
+        }
+
+        assertEquals(List.of(), said.take());
+    }
+
+    @Test
+    void leavesADeadMemberAfterOneTimeoutAlthoughEarlierCommandsWereLate()
+    {
+        for (int attempt = 1; attempt <= 5; attempt++)
+        {
+            final int paused = (attempt - 1) % 2;
+            passWithCommandsDue(1 - paused);
+            assertEquals(0, newAttempts());
+            passWithCommandsDue(1 - paused);
+            assertEquals(1, newAttempts(), "attempt " + attempt);
+
+            serve(paused);
+            core.onCommands(paused, attempt, whole(FIRST));
+        }
+    }
+
+    private long newAttempts()
+    {
+        return said.take().stream().filter(line -> line.contains(" subscribe")).count();
+    }
+
+    @Test
+    void datagramsOfAnotherMemberDoNotKeepADeadOneAlive()
+    {
+        for (int i = 0; i < 2; i++)
+        {
+            said.datagrams[1]++;
+            said.commandBytes[1] += 1000;
+            passWithCommandsDue(0, 1);
+        }
+
+        assertEquals(List.of("1: subscribe 2 from 1"), said.take());
+    }
+
+    @Test
+    void leavesAMemberThatRunsButSendsNoCommandsAlthoughSomeAreDue()
+    {
+        for (int i = 0; i < 4; i++)
+        {
+            assertEquals(List.of(), said.take());
+            said.datagrams[0]++;
+            passWithCommandsDue(0, 1);
+            core.onFeedState(0, 1, 1, Refusals.NONE);
+        }
+
+        assertEquals(List.of("1: subscribe 2 from 1"), said.take());
+    }
+
+    @Test
+    void theFirstCommandAfterALongIdleTimeIsNotOverdue()
+    {
+        for (int i = 0; i < 20; i++)
+        {
+            serve(1);
+            said.datagrams[0]++;
+            core.onFeedState(0, 1, 1, Refusals.NONE);
+            pass(TIMEOUT_NS / 2, ALL);
+        }
+        said.datagrams[0]++;
+        passWithCommandsDue(0, 1);
+
+        assertEquals(List.of(), said.take());
+    }
+
+    @Test
+    void waitsBehindOtherSubscriptionsOnlyForWhatAStreamCanHold()
+    {
+        int halfTimeouts = 0;
+        while (newAttempts() == 0 && ++halfTimeouts < 100)
+        {
+            said.commandBytes[0] += FeedWatch.MAX_BYTES_AHEAD / 16;
+            passWithCommandsDue(0, 1);
+        }
+
+        assertEquals(16 + 4, halfTimeouts);
+    }
+
+    @Test
+    void usesWhatWasStillOnItsWayWhenItLeftAMember()
+    {
+        core.onCommands(0, 1, head(FIRST));
+        passWithCommandsDue(1);
+        passWithCommandsDue(1);
+        assertEquals(List.of("1: subscribe 2 from 1"), said.take());
+
+        core.onCommands(0, 1, tail(FIRST));
+        core.onCommands(0, 1, head(SECOND));
+        assertEquals(List.of(1L, 2L), read);
+        for (final EntryPart part : List.of(head(FIRST), tail(FIRST), head(SECOND), tail(SECOND)))
+        {
+            assertTrue(core.onCommands(1, 2, part));
+        }
+        core.work();
+
+        assertEquals(List.of(1L, 2L, 3L, 4L), read);
+        assertEquals(List.of("0: unsubscribe 1"), said.take());
     }
 
     @Test

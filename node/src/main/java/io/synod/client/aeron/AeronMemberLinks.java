@@ -4,6 +4,7 @@ package io.synod.client.aeron;
 import io.synod.client.MemberLinks;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
+import io.synod.transport.aeron.Arrivals;
 import io.synod.transport.client.ClientIdentity;
 import io.synod.transport.client.ClusterMembers;
 import io.synod.transport.client.RequestEncoder;
@@ -28,6 +29,8 @@ public final class AeronMemberLinks implements MemberLinks
     private ClientIdentity identity;
     private long connectionId;
     private int commandsStreamId;
+    /** Null if the connection has no stream of commands. */
+    private Arrivals arrivals;
     private boolean isNew;
     /** The membership that a member last reported; null until then. */
     private ClusterMembers reported;
@@ -42,8 +45,13 @@ public final class AeronMemberLinks implements MemberLinks
      * Switches to a new connection id, which no member knows. Until {@link #settle} all links appear down, so that the
      * client reconnects even if other connections have reached the members meanwhile.
      */
-    void use(final ClientIdentity newIdentity, final long newConnectionId, final int newCommandsStreamId)
+    void use(
+        final ClientIdentity newIdentity,
+        final long newConnectionId,
+        final int newCommandsStreamId,
+        final Arrivals newArrivals)
     {
+        arrivals = newArrivals;
         isNew = true;
         identity = newIdentity;
         connectionId = newConnectionId;
@@ -147,6 +155,24 @@ public final class AeronMemberLinks implements MemberLinks
     public boolean isDelivered(final int memberId)
     {
         return link(memberId).isDelivered();
+    }
+
+    @Override
+    public long datagrams(final int memberId)
+    {
+        return arrivals == null ? 0 : arrivals.datagrams(memberId);
+    }
+
+    @Override
+    public long commandBytes(final int memberId)
+    {
+        return arrivals == null ? 0 : arrivals.commandBytes(memberId);
+    }
+
+    @Override
+    public long quietNs(final int memberId)
+    {
+        return shared.channels().link(memberId).quietNs();
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.synod.client.Members;
 import io.synod.handle.UseLock;
 import io.synod.handle.VirtualThreads;
 import io.synod.protocol.MemberSet;
+import io.synod.transport.aeron.Arrivals;
 import io.synod.transport.aeron.CommandsStream;
 import io.synod.transport.aeron.ControlledFrameHandler;
 import io.synod.transport.aeron.MemberAddress;
@@ -92,6 +93,7 @@ public final class ClientConnection implements AutoCloseable
     private ControlledFrameHandler commandsReceiver;
     private CommandsStream commandsStream;
     private volatile int commandsStreamId;
+    private volatile Arrivals arrivals;
 
     ClientConnection(final SharedChannels shared, final ClientIdentity identity, final LogRoute route)
     {
@@ -199,7 +201,7 @@ public final class ClientConnection implements AutoCloseable
         final long id = connectionId;
         location = route == null ? null : route.location();
         final ClientIdentity log = route == null ? identity : new ClientIdentity(identity.clusterId(), location.id());
-        links.use(log, id, commandsStreamId);
+        links.use(log, id, commandsStreamId, arrivals);
         chooseMembers();
         final ReplyAdapter repliesAdapter = new ReplyAdapter(log, id, repliesInbox);
         repliesHandler = (buffer, offset, length) ->
@@ -502,14 +504,20 @@ public final class ClientConnection implements AutoCloseable
         }
         if (channels.isOpen() && sharesCommands)
         {
-            commandsStreamId = shared.connections().openShared();
+            receiveOn(shared.connections().openShared());
         }
         else if (channels.isOpen())
         {
             commandsStream =
                 reusesStream && !channels.spares.isEmpty() ? channels.spares.take() : channels.openCommands();
-            commandsStreamId = commandsStream.streamId();
+            receiveOn(commandsStream);
         }
+    }
+
+    private void receiveOn(final CommandsStream stream)
+    {
+        commandsStreamId = stream.streamId();
+        arrivals = stream.arrivals();
     }
 
     /** As {@link #closeCommands}, but a subscription leaves its stream to the next one. */

@@ -66,14 +66,14 @@ final class Demultiplexer
         return window;
     }
 
-    /** Opens the shared stream unless it is open, and returns its id. */
-    int openShared()
+    /** Opens the shared stream unless it is open, and returns it. */
+    CommandsStream openShared()
     {
         if (sharedStream == null)
         {
             sharedStream = channels.openCommands();
         }
-        return sharedStream.streamId();
+        return sharedStream;
     }
 
     void add(final ClientConnection connection)

@@ -230,6 +230,7 @@ final class OpenChannels
         for (int id = MemberSet.first(members); id != MemberSet.NOBODY; id = MemberSet.next(members, id))
         {
             links[id].publish(channels.isConnected(id) ? channels.maxWholeLength(id) : 0);
+            links[id].publishQuiet(channels.quietNs(id));
             if (areNamedOpen)
             {
                 namedLinks[id].publish(channels.namedWholeLength(id));

@@ -30,6 +30,7 @@ final class SharedLink implements LinkSink
     private boolean hasSpareCopy;
     /** 0 while the member is not connected. */
     private volatile int maxWholeLength;
+    private volatile long quietNs;
     private volatile String responseChannel;
 
     /** {@code sending} is held while a request is written, and while streams are opened or closed. */
@@ -139,6 +140,20 @@ final class SharedLink implements LinkSink
         {
             maxWholeLength = wholeLength;
         }
+    }
+
+    void publishQuiet(final long intervalNs)
+    {
+        if (intervalNs != quietNs)
+        {
+            quietNs = intervalNs;
+        }
+    }
+
+    /** The least time between keep-alives; 0 unless the path is congested. */
+    long quietNs()
+    {
+        return quietNs;
     }
 
     void replyAt(final String channel)

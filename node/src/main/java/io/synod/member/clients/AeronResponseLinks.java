@@ -322,7 +322,8 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
             {
                 return null;
             }
-            link.commandsOutbox = new CommandsEncoder(identity, memberId, connectionId, link.commands.stream);
+            link.commandsOutbox =
+                new CommandsEncoder(identity, memberId, connectionId, link.commands.stream::offerPaced);
         }
         return link.commandsOutbox;
     }

@@ -101,12 +101,12 @@ final class ClientMutants
             "sendSubscribe(subscriptionId + 1, nextSequence)",
             "sendSubscribe(subscriptionId + 1, nextSequence + Math.min(1, subscriptionId))"),
         Mutant.of("A gap in a subscription is not noticed", "I9", SUBSCRIBER,
-            "        if (part.firstSequence() > nextSequence)\n",
-            "        if (part.firstSequence() < 0)\n"),
+            "return part.firstSequence() > nextSequence || ",
+            "return "),
         Mutant.of("Parts of two entries are put together", "I9", SUBSCRIBER,
-            "if (assembledSequence != part.firstSequence() || part.partOffset() > assembledLength)",
-            "if (part.partOffset() > assembledLength)")
-            .and("        if (part.partOffset() == 0 && assembledSequence != part.firstSequence())\n",
+            "assembledSequence == part.firstSequence() ? assembledLength : 0;",
+            "assembledLength;")
+            .and("        if (assembledSequence != part.firstSequence())\n",
                 "        if (part.partOffset() == 0)\n"),
         Mutant.of("Commands that do not fit at the subscriber are skipped", "I9", SUBSCRIBER,
             "            nextSequence++;\n            deliveriesLeft--;",
@@ -118,8 +118,8 @@ final class ClientMutants
             "            clients.remove(client);\n",
             ""),
         Mutant.of("A subscriber waits for a member that lags", "V3", SUBSCRIBER,
-            "nowNs - heardNs >= timeoutNs || isBehind;",
-            "nowNs < heardNs;"));
+            " || watch.isSilent(nowNs) || watch.isBehind(serving, nowNs)",
+            ""));
 
     private ClientMutants()
     {

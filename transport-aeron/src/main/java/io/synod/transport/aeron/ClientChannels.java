@@ -258,6 +258,13 @@ public final class ClientChannels implements AutoCloseable
         return stream(memberId).isConnected() && promptStreams[memberId].isConnected();
     }
 
+    /** The least time between keep-alives to a member; 0 unless the path to it or from it is congested. */
+    public long quietNs(final int memberId)
+    {
+        stream(memberId);
+        return promptStreams[memberId].quietNs();
+    }
+
     /** Returns how many offers to the current command stream had this result. */
     public long count(final int memberId, final SendResult result)
     {
@@ -304,8 +311,10 @@ public final class ClientChannels implements AutoCloseable
     {
         lastStreamId = StreamIds.clientsStreamId(lastStreamId + 1);
         final FrameSubscription udp = udpSubscription(lastStreamId);
-        return new CommandsStream(lastStreamId,
-            new FrameSubscriptions(udp == null ? null : udp.oldestFirst(), ipcSubscription(lastStreamId)));
+        final FrameSubscription ipc = ipcSubscription(lastStreamId);
+        final Arrivals arrivals = new Arrivals(aeron.context().aeronDirectory(), lastStreamId);
+        return new CommandsStream(lastStreamId, arrivals, new FrameSubscriptions(
+            udp == null ? null : udp.oldestFirst().reportTo(arrivals), ipc == null ? null : ipc.reportTo(arrivals)));
     }
 
     /** Continues to connect to members. Call this in each duty cycle. */

@@ -8,17 +8,24 @@ import io.synod.annotation.Internal;
 public final class CommandsStream implements AutoCloseable
 {
     private final int streamId;
+    private final Arrivals arrivals;
     private final FrameSubscriptions subscriptions;
 
-    CommandsStream(final int streamId, final FrameSubscriptions subscriptions)
+    CommandsStream(final int streamId, final Arrivals arrivals, final FrameSubscriptions subscriptions)
     {
         this.streamId = streamId;
+        this.arrivals = arrivals;
         this.subscriptions = subscriptions;
     }
 
     public int streamId()
     {
         return streamId;
+    }
+
+    public Arrivals arrivals()
+    {
+        return arrivals;
     }
 
     /** Passes received commands to a handler, and returns the number of fragments read. */
@@ -30,6 +37,7 @@ public final class CommandsStream implements AutoCloseable
     @Override
     public void close()
     {
+        arrivals.close();
         subscriptions.close();
     }
 }

@@ -37,6 +37,8 @@ final class FrameSubscription implements AutoCloseable
     private int sessionId;
     private boolean isRefused;
     private boolean isOldestFirst;
+    /** Null unless this is a stream of commands. */
+    private Arrivals arrivals;
 
     /**
      * Opens the subscription and blocks until the driver has done so. The Aeron client must belong to this thread.
@@ -75,6 +77,10 @@ final class FrameSubscription implements AutoCloseable
     {
         assembler.freeSessionBuffer(image.sessionId());
         firstOffsets.remove(image.sessionId());
+        if (arrivals != null)
+        {
+            arrivals.forget(image.sessionId());
+        }
     }
 
     /**
@@ -83,6 +89,10 @@ final class FrameSubscription implements AutoCloseable
      */
     private Action onFragment(final DirectBuffer buffer, final int offset, final int length, final Header header)
     {
+        if (arrivals != null)
+        {
+            arrivals.onFragment(buffer, offset, length, header);
+        }
         final int flags = header.flags() & FrameDescriptor.UNFRAGMENTED;
         if (flags == FrameDescriptor.BEGIN_FRAG_FLAG)
         {
@@ -125,6 +135,12 @@ final class FrameSubscription implements AutoCloseable
     FrameSubscription oldestFirst()
     {
         isOldestFirst = true;
+        return this;
+    }
+
+    FrameSubscription reportTo(final Arrivals newArrivals)
+    {
+        arrivals = newArrivals;
         return this;
     }
 

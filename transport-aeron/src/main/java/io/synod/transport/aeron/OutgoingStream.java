@@ -152,6 +152,13 @@ final class OutgoingStream implements AutoCloseable
         return flow == null ? null : flow.path;
     }
 
+    /** See {@link StreamFlow#quietNs}; 0 if that is unknown. */
+    long quietNs()
+    {
+        final StreamFlow flow = publications.flow();
+        return flow == null ? 0 : flow.quietNs();
+    }
+
     /** Whether a frame that is offered now will arrive without delay: the path is local, with no loss or backlog. */
     boolean isClear()
     {

@@ -10,6 +10,8 @@ import org.agrona.DirectBuffer;
 
 import io.synod.annotation.Internal;
 import io.synod.transport.client.LinkSink;
+import io.synod.transport.driver.StreamFlow;
+import io.synod.transport.driver.StreamFlows;
 
 /**
  * A stream to one client, on the channel that the client requested. The {@link ClientIngress} thread opens it, during
@@ -27,8 +29,13 @@ public final class ResponseLink implements LinkSink, AutoCloseable
      */
     private static final long RENEW_AFTER_NS = TimeUnit.SECONDS.toNanos(10);
 
+    /** See {@link #offerPaced}. */
+    private static final int WINDOWS_UNSENT = 2;
+    private static final int MIN_UNSENT = 16 << 10;
+
     private final long[] counts = new long[SendResult.COUNT];
     private final ClientIngress ingress;
+    private final Aeron aeron;
     private final GrowingPublication publications;
     private final int termLength;
     private final int maxFrameLength;
@@ -36,6 +43,9 @@ public final class ResponseLink implements LinkSink, AutoCloseable
     private final Runnable onClose;
     private final String host;
     private int mtuLength;
+    /** The last publication of {@link #offerPaced}, and its flow, which is null if its progress is unknown. */
+    private ExclusivePublication paced;
+    private StreamFlow pacedFlow;
 
     /** Written by the thread of the ingress until the link is open, and then by the thread that offers. */
     private volatile boolean isFailed;
@@ -55,6 +65,7 @@ public final class ResponseLink implements LinkSink, AutoCloseable
         this.host = host;
         mtuLength = target.mtuLength();
         this.ingress = ingress;
+        this.aeron = aeron;
         isLocal = target.host() == null;
         termLength = target.termLength();
         maxFrameLength = TransportConfig.maxFrameLength(termLength);
@@ -85,6 +96,28 @@ public final class ResponseLink implements LinkSink, AutoCloseable
             isFailed = true;
         }
         return result == SendResult.SENT;
+    }
+
+    /**
+     * Like {@link #offer}, but leaves only a few round trips' worth of frames unsent. On a narrow link, a full stream
+     * would take a minute to drain after its subscription has ended, and would delay all others for that long.
+     */
+    public boolean offerPaced(
+        final DirectBuffer head,
+        final int headLength,
+        final DirectBuffer body,
+        final int bodyOffset,
+        final int bodyLength)
+    {
+        final ExclusivePublication current = publications.toSend();
+        if (current != paced && current != null && current.isConnected())
+        {
+            paced = current;
+            pacedFlow = StreamFlows.find(aeron, current);
+        }
+        final boolean isFull = current == paced && pacedFlow != null &&
+            current.position() - pacedFlow.sentPosition() > MIN_UNSENT + WINDOWS_UNSENT * pacedFlow.path.windowLength();
+        return !isFull && offer(head, headLength, body, bodyOffset, bodyLength);
     }
 
     /** Continues to open the stream, and renews it if it has no receiver. Called by the ingress thread. */

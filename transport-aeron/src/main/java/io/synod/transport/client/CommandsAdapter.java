@@ -5,6 +5,7 @@ import org.agrona.DirectBuffer;
 
 import io.synod.annotation.Internal;
 import io.synod.codecs.client.BackupPartDecoder;
+import io.synod.codecs.client.ClientHeaderDecoder;
 import io.synod.codecs.client.CommandsDecoder;
 import io.synod.codecs.client.FeedStateDecoder;
 import io.synod.transport.CountedFrames;
@@ -31,6 +32,20 @@ public final class CommandsAdapter extends CountedFrames
     {
         check = ClientFrameCheck.atClient(identity, connectionId, ClientFormats.COMMANDS);
         this.inbox = inbox;
+    }
+
+    /** Reads the sender's id from the start of a frame, without validating it. Returns -1 if that is too short. */
+    public static int memberId(final DirectBuffer buffer, final int offset, final int length)
+    {
+        return length < ClientHeaderDecoder.ENCODED_LENGTH ? -1 :
+            buffer.getInt(offset + ClientHeaderDecoder.memberIdEncodingOffset(), ClientHeaderDecoder.BYTE_ORDER);
+    }
+
+    /** Whether the start of a frame claims to be a Commands message. */
+    public static boolean isCommands(final DirectBuffer buffer, final int offset, final int length)
+    {
+        return length >= ClientHeaderDecoder.ENCODED_LENGTH && CommandsDecoder.TEMPLATE_ID ==
+            buffer.getShort(offset + ClientHeaderDecoder.templateIdEncodingOffset(), ClientHeaderDecoder.BYTE_ORDER);
     }
 
     /**

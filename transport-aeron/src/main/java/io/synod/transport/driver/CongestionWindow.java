@@ -33,6 +33,8 @@ final class CongestionWindow
      */
     private static final long MIN_QUEUE_NS = TimeUnit.MILLISECONDS.toNanos(4);
     private static final long MAX_QUEUE_NS = TimeUnit.MILLISECONDS.toNanos(16);
+    /** The window stops growing at this delay, because a deep queue on a narrow link might never overflow. */
+    private static final long FULL_QUEUE_NS = TimeUnit.SECONDS.toNanos(1);
     /** A window that is not used is halved at this interval, because the path may have changed. */
     private static final long DECAY_NS = TimeUnit.SECONDS.toNanos(2);
 
@@ -88,7 +90,7 @@ final class CongestionWindow
         final boolean isUsed = cleared < usedThrough;
         roundTrip.add(sampleNs, !isUsed && inFlight() < initialLength(), nowNs);
         roundMinNs = Math.min(roundMinNs, sampleNs);
-        if (isUsed && cleared >= recoveryLimit)
+        if (isUsed && cleared >= recoveryLimit && sampleNs - roundTrip.baseNs() < FULL_QUEUE_NS)
         {
             final long counted = Math.min(bytes, length);
             final long fast = hasQueue ? 0 : counted * calmRounds / MAX_CALM_ROUNDS;

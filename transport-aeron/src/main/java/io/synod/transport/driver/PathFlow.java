@@ -52,6 +52,7 @@ public final class PathFlow
     private static final long LOW_BITS = 0xFFFF_FFFFL;
 
     final CongestionWindow window = new CongestionWindow();
+    final QuietInterval quiet = new QuietInterval();
     final List<StreamFlow> streams = new ArrayList<>();
 
     private final AtomicLong sentBytes = new AtomicLong();
@@ -116,22 +117,23 @@ public final class PathFlow
         dropsLongDatagrams = true;
     }
 
-    /** Whether enough bytes or time have passed since the last probe. */
-    boolean isProbeDue(final long nowNs)
+    /** Whether enough bytes or time have passed since the last probe. The time is at least {@code leastNs}. */
+    boolean isProbeDue(final long nowNs, final long leastNs)
     {
         final int probes = isFar() ? PROBES_PER_FAR_WINDOW : isLossy ? PROBES_PER_WINDOW : PROBES_PER_CLEAR_WINDOW;
         final long datagrams = isFar() ? MAX_DATAGRAMS_PER_FAR_PROBE : MAX_DATAGRAMS_PER_PROBE;
         final long spacing = Math.min(window.length() / probes, datagrams * window.mtuLength());
         final long unprobed = window.sent() - probedThrough;
         return unprobed >= Math.max(spacing, (long)MIN_DATAGRAMS_PER_PROBE * window.mtuLength()) ||
-            window.inFlight() > 0 && nowNs - probedNs >= PROBE_INTERVAL_NS;
+            window.inFlight() > 0 && nowNs - probedNs >= Math.max(PROBE_INTERVAL_NS, leastNs);
     }
 
     /** Whether a sender that waits for an echo should probe again. The interval grows while no echo comes. */
-    boolean isProbeOverdue(final long nowNs)
+    boolean isProbeOverdue(final long nowNs, final long leastNs)
     {
         final long timeoutNs = Math.max(window.roundTrip.averageNs() / 2, (nowNs - echoedNs) / 4);
-        return nowNs - probedNs >= Math.max(MIN_PROBE_TIMEOUT_NS, Math.min(PROBE_INTERVAL_NS, timeoutNs));
+        return nowNs - probedNs >=
+            Math.max(Math.max(MIN_PROBE_TIMEOUT_NS, leastNs), Math.min(PROBE_INTERVAL_NS, timeoutNs));
     }
 
     /** Records that a probe is sent, and returns the value for the receiver to echo: the time and the byte count. */
@@ -153,6 +155,7 @@ public final class PathFlow
             return;
         }
         echoedNs = nowNs;
+        quiet.onRoundTrip(sampleNs, nowNs);
         window.onCleared(through, sampleNs, nowNs);
         if (isLossy && nowNs - lostNs >= LOSSY_NS)
         {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.driver;
 
+import java.io.File;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 
@@ -59,6 +60,7 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
     private final AtomicCounter overRuns;
     private final AtomicCounter underRuns;
     private final ReceivedStreams streams;
+    private final File directory;
     private final ReceiverFeedback.Naks naks = super::sendNakMessage;
 
     private SocketHelpers helpers;
@@ -85,6 +87,7 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
         invalidPackets = context.systemCounters().get(SystemCounterDescriptor.INVALID_PACKETS);
         overRuns = context.systemCounters().get(SystemCounterDescriptor.FLOW_CONTROL_OVER_RUNS);
         underRuns = context.systemCounters().get(SystemCounterDescriptor.FLOW_CONTROL_UNDER_RUNS);
+        directory = context.aeronDirectory();
         streams = new ReceivedStreams(clock.nanoTime());
     }
 
@@ -223,7 +226,11 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
         final ReceivedStream stream = streams.find(streamId, sessionId);
         final int window =
             stream == null ? windowLength : stream.feedback.onStatus(connections, sessionId, streamId, windowLength);
-        super.sendStatusMessage(connections, sessionId, streamId, termId, termOffset, window, flags);
+        if (stream == null || flags != 0 || StreamIds.isBetweenMembers(streamId) ||
+            stream.feedback.takeStatusDue(stream.position(termId, termOffset) + window, clock.nanoTime()))
+        {
+            super.sendStatusMessage(connections, sessionId, streamId, termId, termOffset, window, flags);
+        }
     }
 
     @Override
@@ -257,7 +264,7 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
         final ReceivedStream stream = streams.find(header.streamId(), header.sessionId());
         if (stream != null && (sealed == null || sealed.admit(session, header.streamId(), header.sessionId())))
         {
-            stream.source.onReceived(source, length);
+            stream.onDatagram(source, length);
             stream.feedback.onProbe(header.receptionDelta());
             super.onRttMeasurement(header, buffer, length, source, transportIndex);
         }
@@ -320,7 +327,13 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
         if (isAdmitted && counted(streams.onSetup(
             header.streamId(), header.sessionId(), header.initialTermId(), header.termLength(), clock.nanoTime())))
         {
-            streams.find(header.streamId(), header.sessionId()).source.onReceived(source, length);
+            final ReceivedStream stream = streams.find(header.streamId(), header.sessionId());
+            if (stream.watcher == null)
+            {
+                stream.watcher = StreamWatchers.onSender(directory, header.streamId(), header.sessionId());
+            }
+            stream.onDatagram(source, length);
+            stream.feedback.onSenderHeard();
             super.onSetupMessage(header, buffer, length, source, transportIndex);
         }
     }
@@ -359,7 +372,8 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
             // Aeron has no buffers (image) for this stream yet, and only asks the sender for a setup frame.
             return super.onDataPacket(header, buffer, length, source, transportIndex);
         }
-        stream.source.onReceived(source, length);
+        stream.onDatagram(source, length);
+        stream.feedback.onSenderHeard();
         if (header.streamId() == StreamIds.REQUESTS_STREAM_ID)
         {
             budget.onRequests(source.getAddress(), length);

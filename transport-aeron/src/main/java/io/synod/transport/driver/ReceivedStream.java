@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.driver;
 
+import java.net.InetSocketAddress;
+
 import io.aeron.logbuffer.LogBufferDescriptor;
 
 /**
@@ -21,6 +23,9 @@ final class ReceivedStream
     /** How many sweeps (scans for idle streams) {@link ReceivedStreams} had done when this stream was last active. */
     long activeAtSweep;
 
+    /** Null unless a subscriber {@linkplain StreamWatchers watches} the stream. */
+    Runnable watcher;
+
     private final int initialTermId;
     private final int termLength;
     /**
@@ -35,6 +40,16 @@ final class ReceivedStream
     {
         this.initialTermId = initialTermId;
         this.termLength = termLength;
+    }
+
+    /** Called for every well-formed datagram of this stream. */
+    void onDatagram(final InetSocketAddress from, final int length)
+    {
+        source.onReceived(from, length);
+        if (watcher != null)
+        {
+            watcher.run();
+        }
     }
 
     /** Whether a setup frame describes this stream. */

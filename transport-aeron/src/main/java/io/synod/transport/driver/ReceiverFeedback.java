@@ -27,6 +27,7 @@ final class ReceiverFeedback
      */
     private static final long MIN_EAGER_ROUND_TRIP_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long MIN_REPEAT_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long MAX_STATUS_INTERVAL_NS = QuietInterval.MAX_NS * 3 / 2;
     private static final int MAX_CREDIT = 1024;
 
     /** Sends a NAK for a range within one term. */
@@ -50,6 +51,9 @@ final class ReceiverFeedback
     private long requestedLimit;
     private long firstGap = -1;
     private long repeatedNs;
+    private boolean isStatusOwed = true;
+    private long reportedLimit;
+    private long reportedNs;
 
     ReceiverFeedback(final ReceivedStream stream)
     {
@@ -59,6 +63,28 @@ final class ReceiverFeedback
     void onProbe(final long statedRoundTripNs)
     {
         roundTripNs = Math.max(0, Math.min(MAX_ROUND_TRIP_NS, statedRoundTripNs));
+    }
+
+    /** Called for a setup frame, a heartbeat or data. */
+    void onSenderHeard()
+    {
+        isStatusOwed = true;
+    }
+
+    /**
+     * Whether to send a status message that lets the sender advance to {@code limit}. Aeron repeats its last one five
+     * times a second. A sender that keeps a {@link QuietInterval} gets repeats only as often as it sends.
+     */
+    boolean takeStatusDue(final long limit, final long nowNs)
+    {
+        final boolean isDue = isStatusOwed || limit != reportedLimit || nowNs - reportedNs >= MAX_STATUS_INTERVAL_NS;
+        if (isDue)
+        {
+            isStatusOwed = false;
+            reportedLimit = limit;
+            reportedNs = nowNs;
+        }
+        return isDue;
     }
 
     /** Records a status message, and returns the window to put into it. */

@@ -71,17 +71,20 @@ public final class SealedSockets
         return claim == null ? null : claim.get();
     }
 
-    /** Returns the bytes to send for a datagram, or null if the handshake with the address is not complete. */
+    /**
+     * Returns the bytes to send for a datagram, or null if the handshake with the address is not complete. It uses the
+     * session with that address, unless the flow, which may be null, is for a client's session.
+     */
     ByteBuffer seal(
-        final ByteBuffer datagram, final Session session, final InetSocketAddress to, final DatagramChannel socket)
+        final ByteBuffer datagram, final StreamFlow flow, final InetSocketAddress to, final DatagramChannel socket)
     {
-        if (session != null)
+        if (flow != null && flow.stream.session != null)
         {
-            sessions.seal(session, datagram, sent);
+            sessions.seal(flow.stream.session, datagram, sent);
             return sent;
         }
-        final boolean isSealed = sessions.seal(
-            datagram, to, (own, address) -> RouteSockets.send(own, address, socket), sent, System.nanoTime());
+        final boolean isSealed = sessions.seal(datagram, to, (own, address) -> RouteSockets.send(own, address, socket),
+            sent, flow == null ? 0 : flow.quietNs(), System.nanoTime());
         return isSealed ? sent : sessions.keys().isOpen() ? datagram : null;
     }
 

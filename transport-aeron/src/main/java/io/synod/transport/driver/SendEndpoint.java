@@ -222,8 +222,8 @@ public class SendEndpoint extends SendChannelEndpoint
         return outcome != Burst.Outcome.BLOCKED;
     }
 
-    /** Encrypts and sends a datagram. If the session is null, it uses the session with the destination address. */
-    private int emit(final ByteBuffer buffer, final Session session, final InetSocketAddress address)
+    /** Encrypts and sends a datagram. The flow is null if the datagram's stream is unknown. */
+    private int emit(final ByteBuffer buffer, final StreamFlow flow, final InetSocketAddress address)
     {
         final int length = buffer.remaining();
         if (losesDatagram())
@@ -231,7 +231,7 @@ public class SendEndpoint extends SendChannelEndpoint
             return length;
         }
         final ByteBuffer datagram = sealed == null || sendDatagramChannel == null ? buffer :
-            sealed.seal(buffer, session, address == null ? connectAddress : address, sendDatagramChannel);
+            sealed.seal(buffer, flow, address == null ? connectAddress : address, sendDatagramChannel);
         return datagram != null && write(datagram, address) ? length : 0;
     }
 

@@ -49,6 +49,13 @@ final class SentStream
             intAt(datagram, 0) > 0;
     }
 
+    /** Whether a datagram without data is a heartbeat that does not also announce the end of its stream. */
+    static boolean isPlainHeartbeat(final ByteBuffer datagram)
+    {
+        final int flags = datagram.get(datagram.position() + HeaderFlyweight.FLAGS_FIELD_OFFSET);
+        return typeOf(datagram) == HeaderFlyweight.HDR_TYPE_DATA && (flags & DataHeaderFlyweight.EOS_FLAG) == 0;
+    }
+
     private static int typeOf(final ByteBuffer datagram)
     {
         // The type is the upper half of this word.

@@ -12,8 +12,6 @@ import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.RttMeasurementFlyweight;
 import org.agrona.concurrent.NanoClock;
 
-import io.synod.transport.keys.Session;
-
 /**
  * Sends one stream at the pace that its {@link PathFlow} allows, and retransmits in place of Aeron, which would answer
  * every NAK immediately and in full. Belongs to the driver's sender thread, except where a method is documented
@@ -34,10 +32,12 @@ public final class StreamFlow
     private static final int REPEATS_OF_BLACK_HOLE = 12;
     private static final int REPEATS_OF_KNOWN_BLACK_HOLE = 3;
 
+    private static final int PROBES_PER_QUIET_INTERVAL = 4;
+
     /** Sends a datagram of a stream, without congestion control. */
     interface Socket
     {
-        int emit(ByteBuffer datagram, Session session, InetSocketAddress address);
+        int emit(ByteBuffer datagram, StreamFlow flow, InetSocketAddress address);
     }
 
     public final PathFlow path;
@@ -51,6 +51,7 @@ public final class StreamFlow
     private final RttMeasurementFlyweight probe;
     private final NanoClock clock;
     private final boolean isReliable;
+    private final boolean isBetweenMembers;
     private final Retransmissions retransmissions = new Retransmissions();
     private final AtomicLong sentPosition = new AtomicLong();
     private volatile long deliveredPosition;
@@ -60,6 +61,8 @@ public final class StreamFlow
      */
     private volatile long assumedPosition;
     private volatile boolean isStuck;
+    /** When the stream last sent data or a heartbeat. */
+    private long sentNs;
     private long lastProbe;
     private long probedPosition;
     /** Where Aeron has last sent a datagram of this stream; null if the socket is connected. */
@@ -85,6 +88,7 @@ public final class StreamFlow
         probe = new RttMeasurementFlyweight(probeBuffer);
         this.clock = clock;
         isReliable = publication.streamId() != StreamIds.HEARTBEATS_STREAM_ID;
+        isBetweenMembers = StreamIds.isBetweenMembers(publication.streamId());
     }
 
     /**
@@ -97,17 +101,7 @@ public final class StreamFlow
         final int length = datagram.remaining();
         if (!SentStream.hasData(datagram))
         {
-            stream.onSend(datagram);
-            path.window.onStream(stream.mtuLength());
-            final int sent = socket.emit(datagram, stream.session, to);
-            // While no data is sent, only Aeron's heartbeats reach this method, so they trigger probes and resends.
-            if (deliveredPosition() < sentPosition.getPlain() && isReliable)
-            {
-                probe();
-            }
-            probeIfDue();
-            resendWaiting();
-            return sent;
+            return sendWithoutData(datagram);
         }
         if (!path.allows(length))
         {
@@ -117,12 +111,45 @@ public final class StreamFlow
         final long position = stream.onSend(datagram) + stream.position(
             SentStream.intAt(datagram, DataHeaderFlyweight.TERM_ID_FIELD_OFFSET),
             SentStream.intAt(datagram, DataHeaderFlyweight.TERM_OFFSET_FIELD_OFFSET));
-        final int sent = socket.emit(datagram, stream.session, to);
+        final int sent = socket.emit(datagram, this, to);
         if (sent == length)
         {
             onSent(length, position);
         }
         return sent;
+    }
+
+    /** Sends a setup frame or a heartbeat. While no data is sent, these trigger probes and retransmissions. */
+    private int sendWithoutData(final ByteBuffer datagram)
+    {
+        path.quiet.expire(clock.nanoTime());
+        final boolean isInTransit = deliveredPosition() < sentPosition.getPlain() && isReliable;
+        // An idle stream waits a little longer than a client does between keep-alives, which then replace heartbeats.
+        final long intervalNs = isInTransit ? quietNs() / 2 : quietNs() + quietNs() / 8;
+        if (intervalNs > 0 && SentStream.isPlainHeartbeat(datagram) && clock.nanoTime() - sentNs < intervalNs)
+        {
+            return datagram.remaining();
+        }
+        sentNs = clock.nanoTime();
+        stream.onSend(datagram);
+        path.window.onStream(stream.mtuLength());
+        final int sent = socket.emit(datagram, this, address);
+        if (isInTransit)
+        {
+            probe();
+        }
+        probeIfDue();
+        resendWaiting();
+        return sent;
+    }
+
+    /**
+     * The path's {@link QuietInterval}. It is 0 between members, whose failure detection needs all their heartbeats.
+     * Any thread may call this.
+     */
+    public long quietNs()
+    {
+        return isBetweenMembers ? 0 : path.quiet.ns();
     }
 
     /** Whether a datagram could start a {@link Burst}: more data follows it, and the window is not full. */
@@ -143,7 +170,8 @@ public final class StreamFlow
 
     private void onSent(final int length, final long position)
     {
-        path.onSent(length, isResending, clock.nanoTime());
+        sentNs = clock.nanoTime();
+        path.onSent(length, isResending, sentNs);
         if (isResending)
         {
             firstResentLength = firstResentLength == 0 ? length : firstResentLength;
@@ -257,7 +285,7 @@ public final class StreamFlow
 
     private void probeIfDue()
     {
-        if (path.isProbeDue(clock.nanoTime()))
+        if (path.isProbeDue(clock.nanoTime(), quietNs() / PROBES_PER_QUIET_INTERVAL))
         {
             probe();
         }
@@ -265,7 +293,7 @@ public final class StreamFlow
 
     private void probeIfOverdue()
     {
-        if (path.isProbeOverdue(clock.nanoTime()))
+        if (path.isProbeOverdue(clock.nanoTime(), quietNs() / PROBES_PER_QUIET_INTERVAL))
         {
             probe();
         }
@@ -285,7 +313,7 @@ public final class StreamFlow
             .flags(RttMeasurementFlyweight.REPLY_FLAG)
             .headerType(HeaderFlyweight.HDR_TYPE_RTTM)
             .frameLength(RttMeasurementFlyweight.HEADER_LENGTH);
-        socket.emit(probeBuffer.clear(), stream.session, address);
+        socket.emit(probeBuffer.clear(), this, address);
     }
 
     /** The position up to which the stream has been sent at least once. Any thread may call this. */

@@ -29,7 +29,7 @@ public final class SessionPair
     {
         plain = ByteBuffer.allocateDirect(maxLength);
         sealed = ByteBuffer.allocateDirect(maxLength + Session.OVERHEAD);
-        sender.sessionWith(plain, ADDRESS, socket, 0);
+        sender.seal(plain, ADDRESS, socket, sealed, 0);
         deliverHandshake(receiver);
         deliverHandshake(sender);
     }

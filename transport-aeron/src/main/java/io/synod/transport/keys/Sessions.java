@@ -128,14 +128,26 @@ public final class Sessions
     }
 
     /** Seals a datagram for an address. Returns false if the handshake is not complete; the caller must retry. */
-    public synchronized boolean seal(
+    public boolean seal(
         final ByteBuffer datagram,
         final InetSocketAddress to,
         final Socket socket,
         final ByteBuffer sealed,
         final long nowNs)
     {
-        final Session session = sessionWith(datagram, to, socket, nowNs);
+        return seal(datagram, to, socket, sealed, 0, nowNs);
+    }
+
+    /** Seals a datagram for an address that may send only once in {@code quietNs}, because the path is congested. */
+    public synchronized boolean seal(
+        final ByteBuffer datagram,
+        final InetSocketAddress to,
+        final Socket socket,
+        final ByteBuffer sealed,
+        final long quietNs,
+        final long nowNs)
+    {
+        final Session session = sessionWith(datagram, to, socket, quietNs, nowNs);
         if (session != null)
         {
             seal(session, datagram, sealed);
@@ -147,12 +159,16 @@ public final class Sessions
      * Returns the session for sending to an address, and sends a greeting if one is due. Returns null if there is no
      * session yet; a small {@code datagram} is then kept, and sent when the handshake completes.
      */
-    public synchronized Session sessionWith(
-        final ByteBuffer datagram, final InetSocketAddress to, final Socket socket, final long nowNs)
+    private Session sessionWith(
+        final ByteBuffer datagram,
+        final InetSocketAddress to,
+        final Socket socket,
+        final long quietNs,
+        final long nowNs)
     {
         final Contact contact = contacts.computeIfAbsent(to, unknown -> new Contact());
         final Session session = contact.session;
-        final boolean isSilent = session == null || nowNs - session.lastReceivedNs() > SILENT_NS;
+        final boolean isSilent = session == null || nowNs - session.lastReceivedNs() > SILENT_NS + 2 * quietNs;
         if ((isSilent || session.secretId != keys.secretId(0)) &&
             (contact.id == 0 || nowNs - contact.greetedNs > (isSilent ? GREET_AGAIN_NS : RENEW_AGAIN_NS)))
         {

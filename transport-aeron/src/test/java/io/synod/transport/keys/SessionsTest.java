@@ -118,7 +118,7 @@ final class SessionsTest
         greet(member, other);
         final ByteBuffer term = ByteBuffer.allocateDirect(100).put("..onetwosix..".getBytes(US_ASCII)).flip();
         final ByteBuffer burst = ByteBuffer.allocateDirect(1000);
-        final Session session = member.sessions.sessionWith(term, other.address, null, nowNs);
+        final Session session = receive(copy(reply(other, member, "accepted")), other, member);
         for (int offset = 2; offset < 11; offset += 3)
         {
             final ByteBuffer sealed = ByteBuffer.allocateDirect(100);
