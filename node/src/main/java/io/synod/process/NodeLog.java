@@ -20,6 +20,7 @@ import io.synod.protocol.Role;
 import io.synod.runtime.FlightEvents;
 import io.synod.transport.client.Alarm;
 import io.synod.transport.client.AlarmKind;
+import io.synod.transport.keys.FailedAuthentications;
 
 /**
  * Logs a node's events to {@link System.Logger}: startup and shutdown, leader changes, rejections and errors. It logs
@@ -35,6 +36,8 @@ final class NodeLog
     /** After waiting this long for other members, the node logs advice: something is wrong, not merely late. */
     private static final long ADVICE_NS = TimeUnit.SECONDS.toNanos(10);
 
+    private static final long REFUSALS_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
+
     private static final int MAX_CHANGES = 10;
 
     private final int memberId;
@@ -43,7 +46,7 @@ final class NodeLog
     private final String advice;
     private final MemberMetrics metrics;
     private final NewErrors errors;
-    private final Supplier<String> refusedFrom;
+    private final Supplier<FailedAuthentications> failures;
     private final CallQueue calls;
     private final RefusalCount[] refusals =
     {
@@ -52,9 +55,11 @@ final class NodeLog
         new RefusalCount(Metric.REFUSED_FRAMES, "frames", "they are damaged, or come from another cluster, an " +
             "incompatible release, or a member whose data directory was replaced. Compare clusterName, members, " +
             "namedLogs and the release"),
-        new RefusalCount(Metric.REFUSED_DATAGRAMS, "datagrams", "they are not encrypted with valid credentials of " +
-            "this cluster, or were altered or replayed. Compare the key files of members and clients"),
     };
+    private boolean wereFailuresLogged;
+    private long failuresLoggedNs;
+    /** The count of rejected datagrams at the last look for failed authentications, which are among them. */
+    private long refusedDatagrams;
     private long loggedNotMet = MemberSet.EMPTY;
     private boolean isAdviceLogged;
     private boolean isActiveLogged;
@@ -72,7 +77,7 @@ final class NodeLog
     /**
      * @param reasonToWait why the member waits for others before it participates; null if it need not wait.
      * @param advice       the text to log if the members still have not found each other after a long wait.
-     * @param refusedFrom  the sender of the last rejected datagram.
+     * @param failures     takes the failed authentications since its last call; null if there are none.
      * @param calls        the queue on whose thread the logger is called, because the logger may block.
      */
     NodeLog(
@@ -82,7 +87,7 @@ final class NodeLog
         final String advice,
         final MemberMetrics metrics,
         final NewErrors errors,
-        final Supplier<String> refusedFrom,
+        final Supplier<FailedAuthentications> failures,
         final CallQueue calls)
     {
         this.memberId = memberId;
@@ -91,7 +96,7 @@ final class NodeLog
         this.advice = advice;
         this.metrics = metrics;
         this.errors = errors;
-        this.refusedFrom = refusedFrom;
+        this.failures = failures;
         this.calls = calls;
     }
 
@@ -154,6 +159,7 @@ final class NodeLog
         {
             refusal.check(nowNs);
         }
+        checkAuthentications(nowNs);
         for (String error = errors.next(); error != null; error = errors.next())
         {
             write(Level.WARNING, "error: " + error);
@@ -291,11 +297,30 @@ final class NodeLog
         System.getLogger(LOGGER).log(level, "member " + memberId + ": " + text, thrown);
     }
 
+    /** Datagrams that are late, repeated or of an unknown session say nothing about keys, and are only counted. */
+    private void checkAuthentications(final long nowNs)
+    {
+        final long count = metrics.get(Metric.REFUSED_DATAGRAMS);
+        if (count == refusedDatagrams || wereFailuresLogged && nowNs - failuresLoggedNs < REFUSALS_INTERVAL_NS)
+        {
+            return;
+        }
+        refusedDatagrams = count;
+        final FailedAuthentications failed = failures.get();
+        if (failed != null)
+        {
+            write(Level.WARNING, "rejects datagrams, " + failed.count() +
+                (wereFailuresLogged ? " in the last minute" : " so far") + ", the last one from " +
+                failed.lastEndpoint() + ": they are not encrypted with valid credentials of this cluster, or were " +
+                "altered. Compare the key files of members and clients");
+            wereFailuresLogged = true;
+            failuresLoggedNs = nowNs;
+        }
+    }
+
     /** Logs rejections of one kind: the first at once, then once a minute, because rejected clients keep retrying. */
     private final class RefusalCount
     {
-        private static final long INTERVAL_NS = 60_000_000_000L;
-
         private final Metric metric;
         private final String what;
         private final String why;
@@ -312,18 +337,10 @@ final class NodeLog
         void check(final long nowNs)
         {
             final long count = metrics.get(metric);
-            if (metric == Metric.REFUSED_DATAGRAMS && count != loggedCount && refusedFrom.get() == null)
-            {
-                // Peers have only used sessions from before this member's restart, which says nothing about keys.
-                loggedCount = count;
-                reportedNs = nowNs - INTERVAL_NS;
-            }
-            if (count != loggedCount && (loggedCount == 0 || nowNs - reportedNs >= INTERVAL_NS))
+            if (count != loggedCount && (loggedCount == 0 || nowNs - reportedNs >= REFUSALS_INTERVAL_NS))
             {
                 write(Level.WARNING, "rejects " + what + ", " + (count - loggedCount) +
-                    (loggedCount == 0 ? " so far" : " in the last minute") +
-                    (metric == Metric.REFUSED_DATAGRAMS ? ", the last one from " + refusedFrom.get() : "") +
-                    ": " + why);
+                    (loggedCount == 0 ? " so far" : " in the last minute") + ": " + why);
                 loggedCount = count;
                 reportedNs = nowNs;
             }

@@ -255,7 +255,7 @@ public final class NodeProcess implements AutoCloseable
         log = new NodeLog(memberId, duty, reasonToWait(),
             "they are not running, UDP is blocked, or they and this member reject each other; compare clusterName, " +
                 "the key file, the release and members, which is " + config.member().members() + " here",
-            member.metrics(), new NewErrors(errorLog.buffer()), driver::refusedFrom,
+            member.metrics(), new NewErrors(errorLog.buffer()), driver::takeFailedAuthentications,
             new CallQueue("synod-log-" + memberId, errors));
         log.onStart("directory " + config.member().directory() + ": start " + member.life() + " of its journal; " +
             "commands are " + config.member().journal().durability().name().toLowerCase(Locale.ROOT) +

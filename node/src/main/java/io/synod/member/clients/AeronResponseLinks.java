@@ -182,6 +182,11 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
         return ingress.refusedDatagrams();
     }
 
+    public long lateDatagrams()
+    {
+        return ingress.lateDatagrams();
+    }
+
     @Override
     public ReplyOutbox open(
         final long connectionId, final int repliesStreamId, final int commandsStreamId, final String channel)

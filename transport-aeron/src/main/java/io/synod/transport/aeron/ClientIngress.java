@@ -128,6 +128,12 @@ public final class ClientIngress implements AutoCloseable
         return driver.sealed == null ? 0 : driver.sealed.sessions.refused();
     }
 
+    /** The number of authentic datagrams that were too old to be checked for a replay. */
+    public long lateDatagrams()
+    {
+        return driver.sealed == null ? 0 : driver.sealed.sessions.late();
+    }
+
     /**
      * Begins to open a response stream to the client whose request is being handled. The channel and the stream id come
      * from the client and are untrusted. Only the channel's endpoint is used. A stream is rejected if its id is one

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.aeron;
 
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 
 import io.aeron.Aeron;
@@ -24,6 +23,7 @@ import io.synod.transport.driver.RouteSockets;
 import io.synod.transport.driver.RunningClock;
 import io.synod.transport.driver.SealedSockets;
 import io.synod.transport.driver.SocketHelpers;
+import io.synod.transport.keys.FailedAuthentications;
 import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Keys;
 import io.synod.transport.keys.UnknownSecrets;
@@ -338,11 +338,10 @@ public final class TransportDriver implements AutoCloseable
         return sealed == null ? new UnknownSecrets() : sealed.sessions.unknownSecrets();
     }
 
-    /** Returns the source of the last datagram that failed authentication, or null if there is none. */
-    public String refusedFrom()
+    /** Returns the datagrams that have failed authentication since the last call; null if there are none. */
+    public FailedAuthentications takeFailedAuthentications()
     {
-        final InetSocketAddress from = sealed == null ? null : sealed.sessions.refusedFrom();
-        return from == null ? null : Endpoint.text(from.getAddress().getHostAddress(), from.getPort());
+        return sealed == null ? null : sealed.sessions.takeFailures();
     }
 
     /**

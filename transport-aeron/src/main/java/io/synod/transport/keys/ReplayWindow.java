@@ -20,8 +20,12 @@ final class ReplayWindow
 
     boolean isNew(final long number)
     {
-        return number > greatest ||
-            number > 0 && number > greatest - LENGTH && (words[word(number)] & bit(number)) == 0;
+        return number > greatest || !isTooOld(number) && (words[word(number)] & bit(number)) == 0;
+    }
+
+    boolean isTooOld(final long number)
+    {
+        return number <= Math.max(0, greatest - LENGTH);
     }
 
     /** Records a number. Call this only for an authentic datagram for which {@link #isNew} was true. */

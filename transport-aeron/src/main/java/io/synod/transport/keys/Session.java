@@ -6,6 +6,9 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
+import io.aeron.protocol.HeaderFlyweight;
+import io.aeron.protocol.RttMeasurementFlyweight;
+
 /**
  * Encrypts and decrypts the datagrams between two processes after a handshake. Both processes contributed random bytes
  * to the keys, so nothing recorded earlier can be replayed. Datagrams are numbered consecutively, and the number serves
@@ -26,6 +29,11 @@ public final class Session
     /** How many bytes encryption adds to a datagram. */
     public static final int OVERHEAD = HEAD_LENGTH + Aead.TAG_LENGTH;
 
+    /** The result of {@link #open} for an authentic datagram that has arrived before. */
+    static final int DUPLICATE = Aead.NOT_AUTHENTIC - 1;
+    /** The result of {@link #open} for an authentic datagram that is too old to tell whether it has arrived before. */
+    static final int LATE = Aead.NOT_AUTHENTIC - 2;
+
     private static final int SESSION_OFFSET = 8;
     private static final int NUMBER_OFFSET = 16;
     private static final int KEY_INDEX_SHIFT = 24;
@@ -40,7 +48,12 @@ public final class Session
     final long remoteId;
     private final Direction sent;
     private final Direction received;
-    private final ReplayWindow window = new ReplayWindow();
+    /**
+     * Streams arrive at the receiving socket, and feedback at a sending socket, so one can be read long before the
+     * other. The authenticated content selects the window, which therefore also rejects a replay to the other socket.
+     */
+    private final ReplayWindow streamWindow = new ReplayWindow();
+    private final ReplayWindow feedbackWindow = new ReplayWindow();
     private final byte[] nonce = new byte[Aead.NONCE_LENGTH];
     private long lastNumber;
     private long lastReceivedNs;
@@ -170,22 +183,37 @@ public final class Session
     }
 
     /**
-     * Decrypts {@code in} into {@code out}. Returns the decrypted length, or {@link Aead#NOT_AUTHENTIC} if the datagram
-     * is forged or replayed.
+     * Decrypts {@code in} into {@code out}. Returns the decrypted length, or a negative result: {@link
+     * Aead#NOT_AUTHENTIC}, {@link #DUPLICATE} or {@link #LATE}.
      */
     int open(final byte[] in, final int length, final byte[] out, final long nowNs)
     {
         final long number = (long)LONGS.get(in, NUMBER_OFFSET);
+        final int opened = received.key(number).open(nonceOf(in), HEAD_LENGTH, in, length, out);
+        if (opened == Aead.NOT_AUTHENTIC)
+        {
+            return opened;
+        }
+        final ReplayWindow window = isFeedback(out, opened) ? feedbackWindow : streamWindow;
         if (!window.isNew(number))
         {
-            return Aead.NOT_AUTHENTIC;
+            return window.isTooOld(number) ? LATE : DUPLICATE;
         }
-        final int opened = received.key(number).open(nonceOf(in), HEAD_LENGTH, in, length, out);
-        if (opened != Aead.NOT_AUTHENTIC)
-        {
-            window.add(number);
-            lastReceivedNs = nowNs;
-        }
+        window.add(number);
+        lastReceivedNs = nowNs;
         return opened;
+    }
+
+    /** Whether a decrypted datagram is one that the receiver of an Aeron stream sends to the sender. */
+    private static boolean isFeedback(final byte[] content, final int length)
+    {
+        // The type is little-endian, and all of these fit into its first byte.
+        return length >= HeaderFlyweight.MIN_HEADER_LENGTH && switch (content[HeaderFlyweight.TYPE_FIELD_OFFSET])
+        {
+            case HeaderFlyweight.HDR_TYPE_SM, HeaderFlyweight.HDR_TYPE_NAK, HeaderFlyweight.HDR_TYPE_ERR -> true;
+            case HeaderFlyweight.HDR_TYPE_RTTM ->
+                (content[HeaderFlyweight.FLAGS_FIELD_OFFSET] & RttMeasurementFlyweight.REPLY_FLAG) == 0;
+            default -> false;
+        };
     }
 }

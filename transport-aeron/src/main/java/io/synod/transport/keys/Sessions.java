@@ -76,8 +76,10 @@ public final class Sessions
     private final byte[] out = new byte[MAX_LENGTH];
     private final UnknownSecrets unknownSecrets = new UnknownSecrets();
     private long refused;
-    /** See {@link #refusedFrom()}. */
-    private InetSocketAddress refusedFrom;
+    private long late;
+    /** The failed authentications since the last {@link #takeFailures}, and the source of the latest. */
+    private long failures;
+    private InetSocketAddress failedFrom;
     private long checkedNs;
 
     /** Sends the datagrams that this class generates, such as greetings. */
@@ -297,14 +299,8 @@ public final class Sessions
     private Session refuse(final InetSocketAddress from)
     {
         refused++;
-        refusedFrom = from;
-        return null;
-    }
-
-    /** Peers use their old sessions for a moment after this process restarts, so the sender is not a suspect. */
-    private Session refuseUnknownSession()
-    {
-        refused++;
+        failures++;
+        failedFrom = from;
         return null;
     }
 
@@ -313,10 +309,22 @@ public final class Sessions
     {
         final Session confirmed = sessions.get(Session.idIn(in));
         final Session session = confirmed == null ? unconfirmed.get(Session.idIn(in)) : confirmed;
-        final int opened = session == null ? Aead.NOT_AUTHENTIC : session.open(in, length, out, nowNs);
+        if (session == null)
+        {
+            // Peers use their old sessions for a moment after this process restarts, which says nothing about keys.
+            refused++;
+            return null;
+        }
+        final int opened = session.open(in, length, out, nowNs);
         if (opened == Aead.NOT_AUTHENTIC)
         {
-            return session == null ? refuseUnknownSession() : refuse(from);
+            return refuse(from);
+        }
+        if (opened < 0)
+        {
+            late += opened == Session.LATE ? 1 : 0;
+            refused += opened == Session.DUPLICATE ? 1 : 0;
+            return null;
         }
         if (confirmed == null)
         {
@@ -482,15 +490,24 @@ public final class Sessions
         return unknownSecrets;
     }
 
-    /** Returns how many datagrams were rejected as forged, replayed or of an unknown session. */
+    /** Returns how many datagrams were rejected as forged, repeated or of an unknown session. */
     public synchronized long refused()
     {
         return refused;
     }
 
-    /** Returns the source of the last rejected datagram, except those of unknown sessions; null if there is none. */
-    public synchronized InetSocketAddress refusedFrom()
+    /** Returns how many authentic datagrams were dropped because they were too old for the {@link ReplayWindow}. */
+    public synchronized long late()
     {
-        return refusedFrom;
+        return late;
+    }
+
+    /** Returns the datagrams that have failed authentication since the last call; null if there are none. */
+    public synchronized FailedAuthentications takeFailures()
+    {
+        final FailedAuthentications taken = failures == 0 ? null : new FailedAuthentications(failures, failedFrom);
+        failures = 0;
+        failedFrom = null;
+        return taken;
     }
 }

@@ -14,14 +14,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import io.aeron.protocol.HeaderFlyweight;
+import io.aeron.protocol.RttMeasurementFlyweight;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.synod.protocol.ConfigException;
 import io.synod.transport.keys.Party.Right;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -63,7 +69,7 @@ final class SessionsTest
     private ByteBuffer seal(final Side from, final Side to, final String text)
     {
         final ByteBuffer sealed = ByteBuffer.allocate(1000);
-        return from.sessions.seal(ByteBuffer.wrap(text.getBytes(US_ASCII)), to.address,
+        return from.sessions.seal(ByteBuffer.wrap(text.getBytes(ISO_8859_1)), to.address,
             (datagram, address) -> from.sent.add(datagram), sealed, nowNs) ? sealed : null;
     }
 
@@ -206,9 +212,64 @@ final class SessionsTest
         assertNull(open(seal(other, member, "old session"), other, restarted));
 
         assertEquals(1, restarted.sessions.refused());
-        assertNull(restarted.sessions.refusedFrom());
+        assertNull(restarted.sessions.takeFailures());
         assertNull(open(ByteBuffer.wrap(new byte[40]), client, restarted));
-        assertEquals(client.address, restarted.sessions.refusedFrom());
+        assertEquals(new FailedAuthentications(1, client.address), restarted.sessions.takeFailures());
+        assertNull(open(seal(other, member, "old session"), other, restarted));
+        assertNull(restarted.sessions.takeFailures(), "an earlier failure does not make it one");
+    }
+
+    /** The start of an Aeron frame. */
+    private static String frame(final int type, final int flags)
+    {
+        return "0000" + (char)0 + (char)flags + (char)type + (char)0;
+    }
+
+    private void sendMoreThanAWindow(final String text)
+    {
+        for (int i = 0; i <= ReplayWindow.LENGTH; i++)
+        {
+            assertNotNull(open(seal(client, member, text), client, member));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {HeaderFlyweight.HDR_TYPE_SM, HeaderFlyweight.HDR_TYPE_NAK, HeaderFlyweight.HDR_TYPE_RTTM})
+    void theBacklogOfOneSocketIsAcceptedAfterTheOtherSocketWasRead(final int feedbackType)
+    {
+        greet(client, member);
+        final String data = frame(HeaderFlyweight.HDR_TYPE_DATA, 0);
+        final String feedback = frame(feedbackType, 0);
+        final ByteBuffer request = seal(client, member, data);
+        final ByteBuffer probe =
+            seal(client, member, frame(HeaderFlyweight.HDR_TYPE_RTTM, RttMeasurementFlyweight.REPLY_FLAG));
+        sendMoreThanAWindow(feedback);
+        assertEquals(data, open(request, client, member));
+        assertNotNull(open(probe, client, member));
+
+        final ByteBuffer status = seal(client, member, feedback);
+        sendMoreThanAWindow(data);
+        assertEquals(feedback, open(status, client, member));
+        assertEquals(0, member.sessions.refused() + member.sessions.late());
+
+        assertNull(open(status, client, member), "a replay within its window");
+        assertEquals(1, member.sessions.refused());
+        assertNull(open(request, client, member), "a replay before its window");
+        assertEquals(1, member.sessions.late());
+        assertNull(member.sessions.takeFailures(), "both are authentic");
+    }
+
+    @Test
+    void aMemberThatIsQuietOnACongestedPathIsNotGreetedAgain()
+    {
+        greet(client, member);
+        final Sessions.Socket socket = (datagram, address) -> client.sent.add(datagram);
+        final ByteBuffer sealed = ByteBuffer.allocate(1000);
+
+        client.sessions.seal(ByteBuffer.allocate(1), member.address, socket, sealed, 2000 * MS, nowNs + 4000 * MS);
+        assertEquals(0, client.sent.size());
+        client.sessions.seal(ByteBuffer.allocate(1), member.address, socket, sealed, 2000 * MS, nowNs + 5000 * MS);
+        assertEquals(1, client.sent.size());
     }
 
     @Test
@@ -533,7 +594,7 @@ final class SessionsTest
                 final byte[] opened = new byte[plain.length];
                 assertEquals(plain.length, right.open(sealed.get(i), sealed.get(i).length, opened, 0));
                 assertEquals("append", new String(opened, US_ASCII));
-                assertEquals(Aead.NOT_AUTHENTIC, right.open(sealed.get(i), sealed.get(i).length, opened, 0));
+                assertEquals(Session.DUPLICATE, right.open(sealed.get(i), sealed.get(i).length, opened, 0));
             }
         }
         final Set<String> bodies = new HashSet<>();
