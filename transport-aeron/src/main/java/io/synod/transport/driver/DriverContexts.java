@@ -11,9 +11,12 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 import io.aeron.Aeron;
+import io.aeron.driver.CongestionControl;
+import io.aeron.driver.CongestionControlSupplier;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ReceiveChannelEndpointSupplier;
 import io.aeron.driver.SendChannelEndpointSupplier;
+import io.aeron.driver.StaticWindowCongestionControl;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.SendChannelEndpoint;
@@ -138,9 +141,11 @@ public final class DriverContexts
     private static void setSockets(final MediaDriver.Context context, final SocketHelpers helpers)
     {
         final SetupBudget budget = new SetupBudget();
+        final ReadBudget reads = new ReadBudget();
         final SendChannelEndpointSupplier senders = EndpointSuppliers.installed().senders();
         final ReceiveChannelEndpointSupplier receivers = EndpointSuppliers.installed().receivers();
         context
+            .congestControlSupplier(windows(context.congestionControlSupplier(), reads))
             .sendChannelEndpointSupplier((channel, status, driver) ->
             {
                 final ReturnRoute route = helpers.routes().routeOf(channel.remoteData());
@@ -161,7 +166,7 @@ public final class DriverContexts
                 final ReceiveChannelEndpoint socket = receivers.newInstance(channel, dispatcher, status, driver);
                 if (socket instanceof ReceiveEndpoint own)
                 {
-                    own.use(helpers, budget);
+                    own.use(helpers, budget, reads);
                 }
                 else if (helpers.sealed() != null)
                 {
@@ -169,6 +174,17 @@ public final class DriverContexts
                 }
                 return socket;
             });
+    }
+
+    private static CongestionControlSupplier windows(final CongestionControlSupplier fixed, final ReadBudget reads)
+    {
+        return (id, channel, streamId, sessionId, termLength, mtuLength, control, source, clock, driver, counters) ->
+        {
+            final CongestionControl window = fixed.newInstance(
+                id, channel, streamId, sessionId, termLength, mtuLength, control, source, clock, driver, counters);
+            return StreamIds.isClientsStreamId(streamId) && window instanceof StaticWindowCongestionControl ?
+                reads.newWindow(mtuLength, window.maxWindowLength()) : window;
+        };
     }
 
     private static IllegalStateException sendsWithoutKeys(final Object socket, final Class<?> own)

@@ -16,6 +16,7 @@ import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.RttMeasurementFlyweight;
 import io.aeron.protocol.SetupFlyweight;
 import org.agrona.concurrent.CachedNanoClock;
+import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
@@ -56,6 +57,8 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
     private final SetupFlyweight setup = new SetupFlyweight();
     private final RttMeasurementFlyweight probe = new RttMeasurementFlyweight();
     private final CachedNanoClock clock;
+    /** Unlike {@link #clock}, it advances within a cycle. */
+    private final NanoClock exactClock;
     private final AtomicCounter invalidPackets;
     private final AtomicCounter overRuns;
     private final AtomicCounter underRuns;
@@ -65,6 +68,8 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
 
     private SocketHelpers helpers;
     private SetupBudget budget;
+    private ReadBudget readBudget;
+    private boolean hasClientStreams;
 
     /** Encrypts and decrypts datagrams; null if the cluster has no key file. */
     private SealedSockets sealed;
@@ -87,12 +92,14 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
         invalidPackets = context.systemCounters().get(SystemCounterDescriptor.INVALID_PACKETS);
         overRuns = context.systemCounters().get(SystemCounterDescriptor.FLOW_CONTROL_OVER_RUNS);
         underRuns = context.systemCounters().get(SystemCounterDescriptor.FLOW_CONTROL_UNDER_RUNS);
+        exactClock = context.nanoClock();
         directory = context.aeronDirectory();
         streams = new ReceivedStreams(clock.nanoTime());
     }
 
-    final void use(final SocketHelpers newHelpers, final SetupBudget newBudget)
+    final void use(final SocketHelpers newHelpers, final SetupBudget newBudget, final ReadBudget newReadBudget)
     {
+        readBudget = newReadBudget;
         helpers = newHelpers;
         budget = newBudget;
         sealed = newHelpers.sealed();
@@ -115,6 +122,8 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
         final InetSocketAddress first = readyFlag == null || readyFlag.takeReady() ? super.receive(buffer) : null;
         busyCycles = first == null ? 0 : Math.min(BACKLOG_CYCLES, busyCycles + 1);
         final int leastLength = busyCycles == BACKLOG_CYCLES ? 0 : LONG_READ;
+        final boolean isTimed = first != null && hasClientStreams;
+        final long startNs = isTimed ? exactClock.nanoTime() : 0;
         int reads = 0;
         int bytes = 0;
         InetSocketAddress source = first;
@@ -124,6 +133,10 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
             bytes += length;
             onRead(buffer, length, source);
             source = length >= leastLength && bytes < MAX_BYTES && ++reads < MAX_READS ? super.receive(buffer) : null;
+        }
+        if (isTimed && bytes >= LONG_READ)
+        {
+            readBudget.onRead(bytes, exactClock.nanoTime() - startNs);
         }
         buffer.clear().position(Math.min(bytes, buffer.capacity()));
         return first;
@@ -224,8 +237,10 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
     {
         streams.onStatus(streamId, sessionId, termId, termOffset);
         final ReceivedStream stream = streams.find(streamId, sessionId);
-        final int window =
+        final int scaled =
             stream == null ? windowLength : stream.feedback.onStatus(connections, sessionId, streamId, windowLength);
+        final int window = StreamIds.isClientsStreamId(streamId) ?
+            (int)Math.min(scaled, Math.max(windowLength, readBudget.bytes())) : scaled;
         if (stream == null || flags != 0 || StreamIds.isBetweenMembers(streamId) ||
             stream.feedback.takeStatusDue(stream.position(termId, termOffset) + window, clock.nanoTime()))
         {
@@ -328,6 +343,7 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
             header.streamId(), header.sessionId(), header.initialTermId(), header.termLength(), clock.nanoTime())))
         {
             final ReceivedStream stream = streams.find(header.streamId(), header.sessionId());
+            hasClientStreams |= StreamIds.isClientsStreamId(header.streamId());
             if (stream.watcher == null)
             {
                 stream.watcher = StreamWatchers.onSender(directory, header.streamId(), header.sessionId());
