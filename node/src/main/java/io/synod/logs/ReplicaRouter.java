@@ -9,6 +9,7 @@ import io.synod.member.MemberDuty;
 import io.synod.member.config.MemberConfig;
 import io.synod.member.metrics.MemberMetrics;
 import io.synod.member.metrics.Metric;
+import io.synod.role.Pulses;
 import io.synod.transport.FrameSink;
 import io.synod.transport.PeerAdapter;
 import io.synod.transport.PulseChannel;
@@ -56,6 +57,18 @@ public final class ReplicaRouter
         {
             other.deferWakeUps();
         }
+    }
+
+    /** The node's failure detector, whose grace the main log uses too. */
+    public Pulses pulses()
+    {
+        return replicas.pulses;
+    }
+
+    /** Sends pulses, and notices a pause of this thread. Call this before the main log checks its timeouts. */
+    public int watchPeers(final long nowNs)
+    {
+        return replicas.pulses.work(nodes.get(Metric.MEMBERS), nowNs);
     }
 
     /** Handles a frame from a peer. The frame is dropped if this node has no replica of the log. */

@@ -15,6 +15,7 @@ import io.synod.member.membership.StartupPhase;
 import io.synod.member.storage.InlineSync;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Role;
+import io.synod.role.Pulses;
 import io.synod.role.StandingLinks;
 import io.synod.runtime.FlightEvents;
 import io.synod.transport.AdmissionAdapter;
@@ -58,6 +59,8 @@ public final class MemberDuty
     private AdmissionAdapter admissions;
     /** Null for log 0. */
     private StandingLinks standing;
+    /** Null except for log 0 of a node with named logs. */
+    private Pulses graceSource;
 
     MemberDuty(
         final Member member,
@@ -115,6 +118,16 @@ public final class MemberDuty
         standing = newStanding;
     }
 
+    /** Gives log 0 the timeouts that named logs have during an overload. */
+    public void useGraceOf(final Pulses pulses)
+    {
+        graceSource = pulses;
+        if (state != null)
+        {
+            state.useGraceOf(pulses);
+        }
+    }
+
     /** Returns how long the member may sleep after an idle iteration; see {@code Replica.restNs}. */
     public long restNs()
     {
@@ -166,6 +179,7 @@ public final class MemberDuty
             {
                 state.enableStandingHeartbeats(standing);
             }
+            state.useGraceOf(graceSource);
             slotsAtStart = state.lastSlot();
             membersNotMet = 0;
             takingPart.countDown();

@@ -40,6 +40,7 @@ import io.synod.replica.Replica;
 import io.synod.replica.ReplicaView;
 import io.synod.retention.RetentionManager;
 import io.synod.retention.SnapshotSections;
+import io.synod.role.Pulses;
 import io.synod.role.StandingLinks;
 import io.synod.server.ClientService;
 import io.synod.server.MemberServices;
@@ -333,6 +334,11 @@ final class ReplicaState
         replica.treatDemotionsAsRemovals();
     }
 
+    void useGraceOf(final Pulses pulses)
+    {
+        replica.useGraceOf(pulses);
+    }
+
     /** Returns how long the member may sleep after an idle iteration; see {@link Replica#restNs}. */
     long restNs()
     {
@@ -445,6 +451,7 @@ final class ReplicaState
         metrics.set(Metric.HELD_CLIENTS, service.throttledClients());
         metrics.set(Metric.REFUSED_FRAMES, peerAdapter.refused() + requestAdapter.refused());
         metrics.set(Metric.REFUSED_DATAGRAMS, links.refusedDatagrams());
+        metrics.set(Metric.LATE_DATAGRAMS, links.lateDatagrams());
         logReport.publish();
         // Publish this last: threads that see the new value may read the journal up to it.
         metrics.set(Metric.DECIDED_THROUGH, replica.decidedThrough());

@@ -85,6 +85,7 @@ final class DutyCycle implements Agent
         if (named != null)
         {
             named.onStart();
+            main.useGraceOf(named.pulses());
         }
         try
         {
@@ -148,6 +149,7 @@ final class DutyCycle implements Agent
             batchDelay.onPolled(nowNs, frames);
             workCount += frames;
         }
+        workCount += named == null ? 0 : named.watchPeers(nowNs);
         workCount += main.doWork(nowNs);
         return named == null ? workCount : workCount + named.doWork(nowNs);
     }

@@ -6,6 +6,7 @@ import io.synod.protocol.Heartbeat;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Role;
 import io.synod.role.FillSource;
+import io.synod.role.Pulses;
 import io.synod.role.ReadRounds;
 import io.synod.role.StandingLinks;
 
@@ -35,6 +36,8 @@ final class Heartbeats extends ReplicaPart
     /** Null if every heartbeat is sent. */
     private StandingLinks standing;
     private int standingEpoch;
+    /** Null unless this is the main log of a node with named logs. */
+    private Pulses graceSource;
 
     Heartbeats(
         final ReplicaPart replica,
@@ -62,6 +65,11 @@ final class Heartbeats extends ReplicaPart
         standingEpoch = membership.epoch();
     }
 
+    void useGraceOf(final Pulses pulses)
+    {
+        graceSource = pulses;
+    }
+
     void onHeartbeat(final int from, final Heartbeat received)
     {
         if (standing != null)
@@ -84,6 +92,10 @@ final class Heartbeats extends ReplicaPart
     /** Processes the pulses received since the last call, and returns the peers whose heartbeats they repeated. */
     long takePulses()
     {
+        if (graceSource != null)
+        {
+            graceSource.shareGrace(links, membership.peersOf(memberId));
+        }
         return standing == null ? MemberSet.EMPTY : standing.repeat(links) & membership.peersOf(memberId);
     }
 

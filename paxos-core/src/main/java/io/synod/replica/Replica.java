@@ -14,6 +14,7 @@ import io.synod.protocol.Role;
 import io.synod.protocol.Slot;
 import io.synod.quorum.CurrentMembership;
 import io.synod.role.FillSource;
+import io.synod.role.Pulses;
 import io.synod.role.ReadRounds;
 import io.synod.role.ReplicatedClock;
 import io.synod.role.StandingLinks;
@@ -149,12 +150,21 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * Lets node-wide {@link io.synod.role.Pulses} replace unchanged heartbeats. All members must enable this. Call it
+     * Lets node-wide {@link Pulses} replace unchanged heartbeats. All members must enable this. Call it
      * before the first input.
      */
     public void enableStandingHeartbeats(final StandingLinks standing)
     {
         heartbeats.enableStanding(standing);
+    }
+
+    /**
+     * Gives a replica without standing heartbeats the longer timeouts that the node's other logs have during an
+     * overload. The same thread must run both, and the pulses first.
+     */
+    public void useGraceOf(final Pulses pulses)
+    {
+        heartbeats.useGraceOf(pulses);
     }
 
     /**

@@ -221,6 +221,15 @@ public final class Pulses
         return isLinked(peer) ? grace.ns(peer, nowNs) : 0;
     }
 
+    /** Gives the grace of a {@link MemberSet} of nodes to a replica that has no {@link StandingLinks}. */
+    public void shareGrace(final Links replicaLinks, final long peers)
+    {
+        for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
+        {
+            replicaLinks.grace(peer, graceNs(peer));
+        }
+    }
+
     /** How many times all of a node's heartbeats were invalidated. */
     int renewals(final int peer)
     {

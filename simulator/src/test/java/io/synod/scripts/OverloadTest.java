@@ -105,6 +105,36 @@ public final class OverloadTest implements Pulses.Owner
         assertEquals(60, msUntilHeartbeat(), 1);
     }
 
+    /** Returns how long a main log that follows member 1 takes to campaign after its last heartbeat. */
+    private int msUntilTheMainLogLosesItsLeader()
+    {
+        final Replica main = new Replica(ReplicaConfig.defaults(0, Membership.ofVoters(3))
+            .withTiming(Timing.defaults()), new MemoryJournal(), new RecordingOutbox());
+        final long ballot = Ballot.pack(1, 1);
+        main.useGraceOf(pulses);
+        main.doWork(nowNs, nowNs);
+        main.inbox().onHeartbeat(1, new Heartbeat().links(ballot, ballot, ALL, true, true));
+
+        return msUntil(() ->
+        {
+            main.inbox().onHeartbeat(2, heartbeat);
+            main.doWork(nowNs, nowNs);
+            return main.role() == Role.CANDIDATE;
+        });
+    }
+
+    @Test
+    void theMainLogWaitsLongerForItsLeaderOnlyDuringTheOverload()
+    {
+        assertEquals(2_970, msUntilTheMainLogLosesItsLeader(), 50);
+
+        for (int ms = 0; ms < 24_000; ms++)
+        {
+            step();
+        }
+        assertEquals(340, msUntilTheMainLogLosesItsLeader(), 40);
+    }
+
     private int msUntilHeartbeat()
     {
         outbox.take();

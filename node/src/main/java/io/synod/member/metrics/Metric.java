@@ -66,7 +66,8 @@ public enum Metric
     CLOCK_SKEW("clockSkew: How far this member's wall clock is ahead of the majority's; negative if it is behind.",
         Unit.DURATION),
     LOG_TIME_LEAD("logTimeLead: How far the replicated time of any of its logs is ahead of the majority's clocks.",
-        Unit.DURATION);
+        Unit.DURATION),
+    LATE_DATAGRAMS("lateDatagrams: Authentic datagrams dropped as too old to be checked for a replay.", Unit.TOTAL);
 
     /** A metric's unit, with its suffix by Prometheus conventions. */
     public enum Unit
