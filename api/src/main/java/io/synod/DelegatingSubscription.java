@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod;
 
+import java.util.Optional;
+
 import io.synod.annotation.Internal;
 
 /**
@@ -33,6 +35,12 @@ public abstract class DelegatingSubscription implements Subscription
     public boolean isClosed()
     {
         return isClosed || commands.isClosed();
+    }
+
+    @Override
+    public Optional<SynodException> stall()
+    {
+        return commands.stall();
     }
 
     @Override

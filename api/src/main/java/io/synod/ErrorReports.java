@@ -4,6 +4,8 @@ package io.synod;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 import io.synod.annotation.Internal;
@@ -22,11 +24,20 @@ public final class ErrorReports
     private final AtomicLong skipped = new AtomicLong();
     private final AtomicLong deadLetters = new AtomicLong();
     private final AtomicLong overtaken = new AtomicLong();
+    private final Set<Subscription> subscriptions = ConcurrentHashMap.newKeySet();
 
     /** Creates an instance that logs only messages at or above {@code threshold}. */
     public ErrorReports(final Level threshold)
     {
         this.threshold = threshold;
+    }
+
+    /** Makes the {@link #status} report a stall of this subscription, until it is closed. Returns the subscription. */
+    public Subscription watch(final Subscription subscription)
+    {
+        subscriptions.removeIf(Subscription::isClosed);
+        subscriptions.add(subscription);
+        return subscription;
     }
 
     /** Counts a delivery that follows a failure. */
@@ -76,7 +87,13 @@ public final class ErrorReports
             isClosed ? ListenerStatus.State.CLOSED :
             failures.stream().anyMatch(ListenerStatus.Failure::isStopped) ? ListenerStatus.State.PARTITION_STOPPED :
             failures.isEmpty() ? ListenerStatus.State.RUNNING : ListenerStatus.State.RETRYING;
-        return new ListenerStatus(state, Optional.ofNullable(cause), failures, retries.get(), skipped.get(),
-            deadLetters.get(), overtaken.get());
+        return new ListenerStatus(state, cause != null || isClosed ? Optional.ofNullable(cause) : stall(), failures,
+            retries.get(), skipped.get(), deadLetters.get(), overtaken.get());
+    }
+
+    private Optional<Throwable> stall()
+    {
+        return subscriptions.stream().filter(each -> !each.isClosed())
+            .<Throwable>flatMap(each -> each.stall().stream()).findFirst();
     }
 }

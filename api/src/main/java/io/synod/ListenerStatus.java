@@ -9,7 +9,8 @@ import java.util.Optional;
  * listener starts, and never decrease.
  *
  * @param state       the summary.
- * @param cause       why the listener has stopped, if the state is {@link State#FAILED}.
+ * @param cause       why the listener has stopped, if the state is {@link State#FAILED}; otherwise why it is
+ *                    {@linkplain #isStalled stalled}.
  * @param failures    the records that the listener is retrying or has stopped at, in the order of their partitions.
  * @param retries how many times a record was delivered again after a failure.
  * @param skipped     the number of records that {@link ErrorPolicy#skip} has skipped.
@@ -23,7 +24,7 @@ public record ListenerStatus(
     /** The summary of a listener's health. */
     public enum State
     {
-        /** No record is failing. */
+        /** No record is failing. The listener may be {@linkplain ListenerStatus#isStalled stalled} even so. */
         RUNNING,
         /** A record waits for a retry, or for its dead letter to be acknowledged. */
         RETRYING,
@@ -54,9 +55,18 @@ public record ListenerStatus(
         failures = List.copyOf(failures);
     }
 
-    /** Returns false if the listener or one of its partitions has stopped because of a failure. */
+    /**
+     * Returns whether the listener or one of its partitions has been unable to read for several seconds: no member
+     * serves it, or commands are waiting and do not arrive. {@link #cause} has the details. The listener keeps trying.
+     */
+    public boolean isStalled()
+    {
+        return state != State.FAILED && cause.isPresent();
+    }
+
+    /** Returns false if the listener or one of its partitions is stalled, or has stopped because of a failure. */
     public boolean isHealthy()
     {
-        return state != State.FAILED && state != State.PARTITION_STOPPED;
+        return state != State.FAILED && state != State.PARTITION_STOPPED && !isStalled();
     }
 }

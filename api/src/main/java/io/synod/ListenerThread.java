@@ -69,6 +69,7 @@ final class ListenerThread implements Listener, ListenerLoop.Task
         loop = new ListenerLoop(name == null ? "synod-listener" : "synod-listener-" + name, List.of(this));
         subscription =
             name == null ? start.subscribeTo(log, this::onCommand) : log.subscribe(name, start, this::onCommand);
+        reports.watch(subscription);
         nextSequence = subscription.nextSequence();
         try
         {

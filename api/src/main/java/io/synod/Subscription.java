@@ -3,6 +3,7 @@ package io.synod;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -126,6 +127,19 @@ public interface Subscription extends AutoCloseable
     default boolean isServed()
     {
         return true;
+    }
+
+    /**
+     * Returns why this subscription has been unable to read for several seconds; empty if it reads, or has nothing to
+     * read. Any thread may call this method.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag")
+    @Internal
+    default Optional<SynodException> stall()
+    {
+        return Optional.empty();
     }
 
     /**

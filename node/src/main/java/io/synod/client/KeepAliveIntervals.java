@@ -76,13 +76,13 @@ final class KeepAliveIntervals
     }
 
     /**
-     * Returns whether a keep-alive is due. For named logs, all keep-alives fall due at the same moments, so that they
-     * share datagrams and wake the threads only once.
+     * Returns whether a keep-alive is due. For named logs and on a congested path, all keep-alives fall due at the same
+     * moments, so that they share datagrams and wake the threads only once.
      */
     boolean isKeepAliveDue(final int memberId, final long sentNs, final long nowNs)
     {
         final long intervalNs = times.keepAliveIntervalNs() + addedNs(memberId);
-        return links.isNamedLog() && links.quietNs(memberId) == 0 ?
+        return links.isNamedLog() || links.quietNs(memberId) > 0 ?
             Math.floorDiv(nowNs, intervalNs) != Math.floorDiv(sentNs, intervalNs) : nowNs - sentNs >= intervalNs;
     }
 

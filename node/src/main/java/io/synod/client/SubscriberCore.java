@@ -24,6 +24,10 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     /** How long members get to repair the next command before {@link #isDamaged} reports it. */
     private static final long REPAIR_WAIT_NS = 5_000_000_000L;
 
+    /** Longer than one part of an entry takes on the narrowest link, and than a move to another member. */
+    private static final long STALL_NS = 10_000_000_000L;
+    private static final long NOT_WAITING = Long.MAX_VALUE;
+
     private final Truncations truncations;
     private final FeedWatch watch;
     private final CommandHandler handler;
@@ -38,6 +42,10 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     private int serving;
     private long subscriptionId;
     private boolean isSubscribed;
+    /** Whether a part with the next command has arrived since the last {@link #work}. */
+    private boolean hasAdvanced;
+    /** Since when the next command is known to be decided, and nothing of it has arrived. */
+    private long waitingSinceNs = NOT_WAITING;
     private int deliveriesLeft;
     /** The {@link SubscriptionCredit} bytes used by the current attempt. The member stops at {@code byteLimit}. */
     private long spent;
@@ -98,12 +106,20 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
             unwantedAt = Members.NOBODY;
             workCount++;
         }
+        watchProgress();
         if (isSubscribed && (!members.isServing(serving) || watch.isSilent(nowNs) || watch.isBehind(serving, nowNs)))
         {
             switchMember();
         }
         workCount += isSubscribed || isTruncated() || isReplaced() ? 0 : subscribe();
         return isSubscribed ? workCount + grantCredit() : workCount;
+    }
+
+    private void watchProgress()
+    {
+        final boolean isWaiting = !hasAdvanced && nextSequence <= members.decidedSequence();
+        waitingSinceNs = isWaiting ? Math.min(waitingSinceNs, nowNs) : NOT_WAITING;
+        hasAdvanced = false;
     }
 
     private int grantCredit()
@@ -131,6 +147,15 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     public boolean isServed()
     {
         return isSubscribed;
+    }
+
+    /**
+     * Whether the next command has been decided for some time, and no part of it has arrived from any member. An
+     * application that is slow to take commands does not cause that.
+     */
+    public boolean isStalled()
+    {
+        return waitingSinceNs != NOT_WAITING && nowNs - waitingSinceNs >= STALL_NS;
     }
 
     /** Whether the next command is truncated on all members that serve this client, which ends the subscription. */
@@ -269,6 +294,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
 
     private boolean take(final CommandsPart part)
     {
+        hasAdvanced = true;
         return part.totalLength() == part.length() ?
             deliver(part.buffer(), part.offset(), part.length(), part) : assemble(part);
     }

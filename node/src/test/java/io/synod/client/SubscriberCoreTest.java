@@ -145,6 +145,24 @@ final class SubscriberCoreTest
         }
     }
 
+    @Test
+    void isStalledOnlyWhileCommandsAreDueAndNothingOfThemArrives()
+    {
+        pass(60 * TIMEOUT_NS, ALL);
+        for (int i = 0; i <= 20; i++)
+        {
+            assertFalse(core.isStalled());
+            passWithCommandsDue(0, 1);
+        }
+        assertTrue(core.isStalled(), "although it has moved between the members");
+
+        core.onCommands(0, 1, head(FIRST));
+        core.work();
+        assertFalse(core.isStalled());
+        pass(60 * TIMEOUT_NS, ALL);
+        assertFalse(core.isStalled(), "the application may have been busy");
+    }
+
     private long newAttempts()
     {
         return said.take().stream().filter(line -> line.contains(" subscribe")).count();

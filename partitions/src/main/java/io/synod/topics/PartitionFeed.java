@@ -445,7 +445,7 @@ final class PartitionFeed implements RecordSink
         @Override
         public Subscription subscribe(final long sequence, final CommandHandler handler)
         {
-            return log.subscribe(sequence, unwrapped(handler));
+            return reports.watch(log.subscribe(sequence, unwrapped(handler)));
         }
 
         @Override
@@ -454,9 +454,10 @@ final class PartitionFeed implements RecordSink
         {
             if (sequence != start.sequence())
             {
-                return log.subscribe(assignment.offset().position(), unwrapped(handler));
+                return reports.watch(log.subscribe(assignment.offset().position(), unwrapped(handler)));
             }
-            return isStartChecked ? log.subscribe(start.position(), unwrapped(handler)) : subscribe(sequence, handler);
+            return isStartChecked ?
+                reports.watch(log.subscribe(start.position(), unwrapped(handler))) : subscribe(sequence, handler);
         }
 
         private CommandHandler unwrapped(final CommandHandler handler)

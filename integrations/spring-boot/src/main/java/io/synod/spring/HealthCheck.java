@@ -12,8 +12,9 @@ import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
 
 /**
- * The starter's health check. It fails while there is no leader, after a fault of the node, and after a listener, a
- * partition or a sink has stopped. It uses none of Boot's health types, which differ between Boot 3 and Boot 4.
+ * The starter's health check. It fails while there is no leader, after a fault of the node, while a listener is
+ * stalled, and after a listener, a partition or a sink has stopped. It uses none of Boot's health types, which differ
+ * between Boot 3 and Boot 4.
  */
 record HealthCheck(Cluster cluster, Listeners listeners, Sinks sinks)
 {
@@ -58,17 +59,26 @@ record HealthCheck(Cluster cluster, Listeners listeners, Sinks sinks)
     private void checkListeners(final Report health)
     {
         final Map<String, String> failed = new TreeMap<>();
+        final Map<String, String> stalled = new TreeMap<>();
         final Map<String, String> retrying = new TreeMap<>();
         listeners.methods().forEach(method -> method.status().ifPresent(status ->
         {
-            if (!status.isHealthy() || status.state() == ListenerStatus.State.RETRYING)
+            if (status.isStalled())
             {
-                (status.isHealthy() ? retrying : failed).put(method.id(), method.causeOf(status));
+                stalled.put(method.id(), status.cause().orElseThrow().getMessage());
+            }
+            if (ListenerMethod.hasFailed(status) || status.state() == ListenerStatus.State.RETRYING)
+            {
+                (ListenerMethod.hasFailed(status) ? failed : retrying).put(method.id(), method.causeOf(status));
             }
         }));
         if (!failed.isEmpty())
         {
             health.down().withDetail("failedListeners", failed);
+        }
+        if (!stalled.isEmpty())
+        {
+            health.down().withDetail("stalledListeners", stalled);
         }
         if (!retrying.isEmpty())
         {

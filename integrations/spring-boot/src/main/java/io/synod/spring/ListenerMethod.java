@@ -179,10 +179,17 @@ final class ListenerMethod
         return current().map(run -> run.status().get());
     }
 
+    static boolean hasFailed(final ListenerStatus status)
+    {
+        return status.state() == ListenerStatus.State.FAILED ||
+            status.state() == ListenerStatus.State.PARTITION_STOPPED;
+    }
+
     /** Describes why the listener has stopped or is retrying. Partitions are named only for a topic. */
     String causeOf(final ListenerStatus status)
     {
-        return status.cause().map(Throwable::toString).orElseGet(() -> status.failures().stream()
+        final Optional<Throwable> fatal = status.isStalled() ? Optional.empty() : status.cause();
+        return fatal.map(Throwable::toString).orElseGet(() -> status.failures().stream()
             .map(each -> !source.isTopic() ? each.cause() :
                 "partition " + each.partition() + ", sequence " + each.sequence() + ": " + each.cause())
             .collect(Collectors.joining("; ")));
@@ -198,8 +205,11 @@ final class ListenerMethod
                 .description("The last command that the listener has handled; 0 if none since startup.")
                 .register(registry);
         }
-        Gauge.builder("synod.listener.failed", () -> status().map(ListenerStatus::isHealthy).orElse(true) ? 0 : 1)
+        Gauge.builder("synod.listener.failed", () -> status().filter(ListenerMethod::hasFailed).isPresent() ? 1 : 0)
             .tag("listener", id()).description("1 if the listener or a partition has stopped because of a failure.")
+            .register(registry);
+        Gauge.builder("synod.listener.stalled", () -> status().filter(ListenerStatus::isStalled).isPresent() ? 1 : 0)
+            .tag("listener", id()).description("1 while the listener or a partition has been unable to read.")
             .register(registry);
         count(registry, "retries", ListenerStatus::retries, "Deliveries that repeated a failed one.");
         count(registry, "skipped", ListenerStatus::skipped, "Failed records that the error policy has skipped.");

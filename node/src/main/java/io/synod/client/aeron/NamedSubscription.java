@@ -2,6 +2,7 @@
 package io.synod.client.aeron;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -346,6 +347,13 @@ public final class NamedSubscription extends WaitingSubscription
             checkOwner();
         }
         return true;
+    }
+
+    @Override
+    public Optional<SynodException> stall()
+    {
+        final Subscription open = commands;
+        return open == null ? connection.waits().stall() : open.stall();
     }
 
     @Override

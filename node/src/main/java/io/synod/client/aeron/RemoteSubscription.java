@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client.aeron;
 
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 import org.agrona.concurrent.YieldingIdleStrategy;
@@ -132,7 +133,11 @@ public final class RemoteSubscription extends CommandSource
     private long obstacle()
     {
         final Members members = core.members();
-        return members.nextServing(Members.NOBODY, MemberSet.EMPTY) == Members.NOBODY ? members.obstacle() : 0;
+        if (members.nextServing(Members.NOBODY, MemberSet.EMPTY) == Members.NOBODY)
+        {
+            return members.obstacle();
+        }
+        return core.isStalled() && !hasEnded ? WaitWatch.NO_COMMANDS : 0;
     }
 
     private int step(final long nowNs, final int limit)
@@ -346,6 +351,12 @@ public final class RemoteSubscription extends CommandSource
         return new SynodException(Reason.CLUSTER_REPLACED,
             "the members now belong to a new cluster, perhaps restored from a backup, " +
             "whose log may differ from what was read. Subscribe again, from a command that both clusters have");
+    }
+
+    @Override
+    public Optional<SynodException> stall()
+    {
+        return connection.waits().stall();
     }
 
     @Override

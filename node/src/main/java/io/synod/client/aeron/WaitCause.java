@@ -27,6 +27,10 @@ public record WaitCause(Reason reason, String text)
         "no replica of the log responds, although a node can be reached. Start the members that are down; " +
         "'synod doctor' lists them");
 
+    static final WaitCause NO_COMMANDS = new WaitCause(Reason.TIMED_OUT,
+        "commands are waiting, but do not arrive. The members that have them may be down, overloaded or waiting for " +
+        "their disks, or the network may be dropping long datagrams or be full of other traffic. Run 'synod doctor'");
+
     /** No member has responded, and the reason is not known yet. */
     public static final WaitCause CONNECTING = new WaitCause(Reason.UNREACHABLE,
         "no member has responded yet. Allow more time, or run 'synod doctor'");

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client.aeron;
 
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 import io.synod.Appender;
+import io.synod.SynodException;
 import io.synod.client.Members;
 import io.synod.protocol.MemberSet;
 
@@ -12,6 +14,8 @@ final class WaitWatch
 {
     /** An obstacle besides the codes of {@link Appender}: the leader's state machine is stuck. */
     static final long MACHINE_STUCK = Long.MIN_VALUE;
+    /** Another such obstacle: members respond, but the commands that a subscription waits for do not arrive. */
+    static final long NO_COMMANDS = MACHINE_STUCK + 1;
 
     private static final long CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     /** The wait after which silent members are probed. Connecting normally takes less time. */
@@ -27,6 +31,8 @@ final class WaitWatch
     private long sinceNs;
     private boolean isBlocked;
     private volatile WaitCause cause = WaitCause.NONE;
+    /** Whether the wait has lasted for {@link #WARN_AFTER_NS}. */
+    private volatile boolean isLong;
 
     WaitWatch(final SharedChannels channels, final LogRoute route)
     {
@@ -55,6 +61,7 @@ final class WaitWatch
         if (obstacle == 0)
         {
             isBlocked = false;
+            isLong = false;
             cause = WaitCause.NONE;
             return;
         }
@@ -68,6 +75,10 @@ final class WaitWatch
         if (obstacle == MACHINE_STUCK)
         {
             cause = WaitCause.ofStuckMachines(members);
+        }
+        else if (obstacle == NO_COMMANDS)
+        {
+            cause = WaitCause.NO_COMMANDS;
         }
         else if (obstacle != Appender.NOT_CONNECTED)
         {
@@ -88,7 +99,8 @@ final class WaitWatch
                 WaitCause.CONNECTING :
                 channels.diagnosis().ofSilence(channels.directory().members(), wasServed, sinceNs, nowNs);
         }
-        if (waitedNs >= WARN_AFTER_NS && !cause.equals(WaitCause.CONNECTING))
+        isLong = waitedNs >= WARN_AFTER_NS;
+        if (isLong && !cause.equals(WaitCause.CONNECTING))
         {
             channels.diagnosis().warn(
                 route == null ? who : who + " on log '" + route.name() + "'", waitedNs, cause, nowNs);
@@ -107,6 +119,14 @@ final class WaitWatch
             route.onLeader();
         }
         wasLeaderless = isLeaderless;
+    }
+
+    /** The cause, if the wait is long enough to be logged. Any thread may call this. */
+    Optional<SynodException> stall()
+    {
+        final WaitCause current = cause;
+        return isLong && !current.equals(WaitCause.NONE) ?
+            Optional.of(new SynodException(current.reason(), current.text())) : Optional.empty();
     }
 
     /** The cause as of the last update. Any thread may call this. */

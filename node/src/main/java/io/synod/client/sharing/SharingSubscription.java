@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client.sharing;
 
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -209,6 +210,12 @@ final class SharingSubscription extends WaitingSubscription
     {
         reader.waiter = null;
         shared.source.endWait();
+    }
+
+    @Override
+    public Optional<SynodException> stall()
+    {
+        return shared.source.stall();
     }
 
     @Override

@@ -18,8 +18,8 @@ final class QuietInterval
 
     private static final long MIN_QUEUE_NS = TimeUnit.MILLISECONDS.toNanos(100);
     /** A longer round trip counts as a queue, because the path may have been congested from the first sample on. */
-    private static final long LONGEST_ROUTE_NS = TimeUnit.MILLISECONDS.toNanos(300);
-    private static final int QUEUES_PER_INTERVAL = 6;
+    private static final long LONGEST_ROUTE_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final int QUEUES_PER_INTERVAL = 4;
     /** Without an echo for this long, the other side is probably down, and must be found quickly when it returns. */
     private static final long EXPIRY_NS = 3 * MAX_NS;
 
@@ -47,7 +47,9 @@ final class QuietInterval
         else if (nowNs - sampleNs - queueSeenNs >= 0)
         {
             // This probe left after the first late echo, so no single pause of either process has delayed both.
-            intervalNs = Math.min(MAX_NS, QUEUES_PER_INTERVAL * queueNs);
+            final long wantedNs = Math.max(QUEUES_PER_INTERVAL * queueNs, ns() / 2);
+            // Few distinct values let the keep-alives of a client's connections fall due together.
+            intervalNs = MAX_NS / Long.highestOneBit(Math.max(1, MAX_NS / wantedNs));
         }
     }
 
