@@ -36,8 +36,6 @@ final class FeedWatch
         datagrams = links.datagrams(memberId);
         commandBytes = links.commandBytes(memberId);
         onFed(nowNs);
-        // On a congested path, the first round trip can exceed the timeout.
-        heardNs += links.quietNs(memberId);
     }
 
     /** Looks at the member's datagrams since the last call, and returns whether there were any. */
@@ -78,9 +76,10 @@ final class FeedWatch
         bytesAhead = 0;
     }
 
-    boolean isSilent(final long nowNs)
+    /** While the path is congested, a member's datagrams may also be held up in its queue. */
+    boolean isSilent(final int memberId, final long nowNs)
     {
-        return nowNs - heardNs >= timeoutNs;
+        return nowNs - heardNs >= timeoutNs + links.quietNs(memberId) / 2;
     }
 
     /** Whether the member runs, but lags behind the others or has lost the subscription. */

@@ -107,7 +107,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
             workCount++;
         }
         watchProgress();
-        if (isSubscribed && (!members.isServing(serving) || watch.isSilent(nowNs) || watch.isBehind(serving, nowNs)))
+        if (isSubscribed && isStale())
         {
             switchMember();
         }
@@ -192,6 +192,11 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
             damagedAt = MemberSet.EMPTY;
         }
         damagedAt = MemberSet.with(damagedAt, memberId);
+    }
+
+    private boolean isStale()
+    {
+        return !members.isServing(serving) || watch.isSilent(serving, nowNs) || watch.isBehind(serving, nowNs);
     }
 
     private void switchMember()

@@ -118,7 +118,7 @@ final class ClientMutants
             "            clients.remove(client);\n",
             ""),
         Mutant.of("A subscriber waits for a member that lags", "V3", SUBSCRIBER,
-            " || watch.isSilent(nowNs) || watch.isBehind(serving, nowNs)",
+            " || watch.isSilent(serving, nowNs) || watch.isBehind(serving, nowNs)",
             ""));
 
     private ClientMutants()

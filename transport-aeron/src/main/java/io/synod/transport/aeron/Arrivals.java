@@ -5,6 +5,7 @@ import java.io.File;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.IntConsumer;
 
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
@@ -32,20 +33,22 @@ public final class Arrivals
     private final Int2ObjectHashMap<Sender> polled = new Int2ObjectHashMap<>();
     /** Written by the media driver, unless that runs in another process. */
     private final AtomicLongArray datagrams = new AtomicLongArray(UNKNOWN + 1);
+    private final AtomicLongArray heldBytes = new AtomicLongArray(UNKNOWN + 1);
     /** Written by the polling thread. */
     private final AtomicLongArray commandBytes = new AtomicLongArray(UNKNOWN + 1);
     private final Runnable unwatch;
 
-    private final class Sender implements Runnable
+    private final class Sender implements IntConsumer
     {
         private volatile int memberId = UNKNOWN;
         private long position;
         private boolean isInCommands;
 
         @Override
-        public void run()
+        public void accept(final int heldLength)
         {
             add(datagrams, memberId, 1);
+            add(heldBytes, memberId, heldLength);
         }
     }
 
@@ -102,10 +105,13 @@ public final class Arrivals
         return datagrams.getAcquire(memberId) + datagrams.getAcquire(UNKNOWN);
     }
 
-    /** The bytes of a member's Commands messages that were polled, for any subscription on this stream. */
+    /**
+     * The bytes of a member's Commands messages, for any subscription on this stream. Datagrams that wait for a lost
+     * one count too, and again when they are polled.
+     */
     public long commandBytes(final int memberId)
     {
-        return commandBytes.getAcquire(memberId);
+        return commandBytes.getAcquire(memberId) + heldBytes.getAcquire(memberId) + heldBytes.getAcquire(UNKNOWN);
     }
 
     void close()

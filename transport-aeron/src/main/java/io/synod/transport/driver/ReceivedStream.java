@@ -2,6 +2,7 @@
 package io.synod.transport.driver;
 
 import java.net.InetSocketAddress;
+import java.util.function.IntConsumer;
 
 import io.aeron.logbuffer.LogBufferDescriptor;
 
@@ -24,7 +25,7 @@ final class ReceivedStream
     long activeAtSweep;
 
     /** Null unless a subscriber {@linkplain StreamWatchers watches} the stream. */
-    Runnable watcher;
+    IntConsumer watcher;
 
     private final int initialTermId;
     private final int termLength;
@@ -48,7 +49,7 @@ final class ReceivedStream
         source.onReceived(from, length);
         if (watcher != null)
         {
-            watcher.run();
+            watcher.accept(gaps() > 0 && length > PathFlow.SHORT_LENGTH ? length : 0);
         }
     }
 

@@ -4,6 +4,7 @@ package io.synod.transport.driver;
 import java.io.File;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntConsumer;
 
 /**
  * Lets a subscriber see every datagram of a stream arrive, even those that Aeron cannot deliver yet, or never delivers.
@@ -17,8 +18,11 @@ public final class StreamWatchers
     @FunctionalInterface
     public interface Watcher
     {
-        /** Returns the action to run for each datagram of the sender that has this Aeron session id. */
-        Runnable onSender(int sessionId);
+        /**
+         * Returns the action for each datagram of the sender that has this Aeron session id. Its argument is the length
+         * of a long datagram that arrives while an earlier one is missing, and otherwise 0.
+         */
+        IntConsumer onSender(int sessionId);
     }
 
     private record Key(File directory, int streamId)
@@ -38,7 +42,7 @@ public final class StreamWatchers
     }
 
     /** Returns null if the stream is not watched. */
-    static Runnable onSender(final File directory, final int streamId, final int sessionId)
+    static IntConsumer onSender(final File directory, final int streamId, final int sessionId)
     {
         final Watcher watcher = WATCHERS.get(new Key(directory, streamId));
         return watcher == null ? null : watcher.onSender(sessionId);
