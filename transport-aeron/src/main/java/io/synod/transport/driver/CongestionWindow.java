@@ -19,6 +19,8 @@ final class CongestionWindow
 {
     static final int INITIAL_DATAGRAMS = 16;
     static final int MIN_DATAGRAMS = 4;
+    /** The queue of a narrow link may hold fewer than {@link #MIN_DATAGRAMS}, and a client has several members. */
+    static final int MIN_NARROW_DATAGRAMS = 2;
 
     /** After this many calm rounds (without a queue or congestion), the window doubles in each round. */
     private static final int MAX_CALM_ROUNDS = 64;
@@ -39,6 +41,8 @@ final class CongestionWindow
     private static final long DECAY_NS = TimeUnit.SECONDS.toNanos(2);
 
     final RoundTrip roundTrip = new RoundTrip();
+
+    int minDatagrams = MIN_DATAGRAMS;
 
     private volatile long length;
     private int mtuLength;
@@ -147,7 +151,7 @@ final class CongestionWindow
 
     private void shrinkTo(final long bytes)
     {
-        length = Math.max((long)MIN_DATAGRAMS * mtuLength, Math.min(length(), bytes));
+        length = Math.max((long)minDatagrams * mtuLength, Math.min(length(), bytes));
     }
 
     private long initialLength()

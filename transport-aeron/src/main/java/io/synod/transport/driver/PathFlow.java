@@ -124,7 +124,8 @@ public final class PathFlow
         final long datagrams = isFar() ? MAX_DATAGRAMS_PER_FAR_PROBE : MAX_DATAGRAMS_PER_PROBE;
         final long spacing = Math.min(window.length() / probes, datagrams * window.mtuLength());
         final long unprobed = window.sent() - probedThrough;
-        return unprobed >= Math.max(spacing, (long)MIN_DATAGRAMS_PER_PROBE * window.mtuLength()) ||
+        final long leastSpacing = Math.min((long)MIN_DATAGRAMS_PER_PROBE * window.mtuLength(), window.length() * 3 / 4);
+        return unprobed >= Math.max(spacing, leastSpacing) ||
             window.inFlight() > 0 && nowNs - probedNs >= Math.max(PROBE_INTERVAL_NS, leastNs);
     }
 

@@ -20,7 +20,7 @@ final class QuietInterval
     /** A longer round trip counts as a queue, because the path may have been congested from the first sample on. */
     private static final long LONGEST_ROUTE_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final int QUEUES_PER_INTERVAL = 4;
-    /** Without an echo for this long, the other side is probably down, and must be found quickly when it returns. */
+    /** The interval outlasts the queue by this time. If it ended at once, the usual traffic would fill it again. */
     private static final long EXPIRY_NS = 3 * MAX_NS;
 
     private volatile long intervalNs;
@@ -28,16 +28,16 @@ final class QuietInterval
     private long leastNs = LONGEST_ROUTE_NS;
     private boolean hasQueue;
     private long queueSeenNs;
-    private long sampledNs;
+    private long congestedNs;
 
     void onRoundTrip(final long sampleNs, final long nowNs)
     {
-        sampledNs = nowNs;
+        expire(nowNs);
         leastNs = Math.min(leastNs, sampleNs);
         final long queueNs = sampleNs - leastNs;
         if (queueNs < MIN_QUEUE_NS)
         {
-            clear();
+            hasQueue = false;
         }
         else if (!hasQueue)
         {
@@ -49,21 +49,14 @@ final class QuietInterval
             // This probe left after the first late echo, so no single pause of either process has delayed both.
             final long wantedNs = Math.max(QUEUES_PER_INTERVAL * queueNs, ns() / 2);
             // Few distinct values let the keep-alives of a client's connections fall due together.
+            congestedNs = nowNs;
             intervalNs = MAX_NS / Long.highestOneBit(Math.max(1, MAX_NS / wantedNs));
         }
     }
 
     void expire(final long nowNs)
     {
-        if (nowNs - sampledNs >= EXPIRY_NS)
-        {
-            clear();
-        }
-    }
-
-    private void clear()
-    {
-        if (hasQueue)
+        if (intervalNs != 0 && nowNs - congestedNs >= EXPIRY_NS)
         {
             hasQueue = false;
             intervalNs = 0;

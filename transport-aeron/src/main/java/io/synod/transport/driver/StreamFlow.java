@@ -222,6 +222,8 @@ public final class StreamFlow
         final long lost = retransmissions.onNak(start, limit, path.window.cleared());
         if (lost > 0)
         {
+            path.window.minDatagrams =
+                quietNs() > 0 ? CongestionWindow.MIN_NARROW_DATAGRAMS : CongestionWindow.MIN_DATAGRAMS;
             // Cap the loss at the window. A lost range may include the padding at the end of a term, which is not sent,
             // and can be longer than all recently sent data.
             path.onLost(Math.min(lost, path.window.length()), clock.nanoTime());

@@ -182,7 +182,7 @@ final class ClientPathTest
         assertTrue(senders.stream().allMatch(OutgoingStream::isConnected));
 
         link.megabits = 0;
-        run(4);
+        run(10);
         assertEquals(0, senders.get(1).quietNs(), "the usual intervals return with the bandwidth");
     }
 
