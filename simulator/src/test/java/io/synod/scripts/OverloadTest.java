@@ -105,11 +105,35 @@ public final class OverloadTest implements Pulses.Owner
         assertEquals(60, msUntilHeartbeat(), 1);
     }
 
+    private static Replica newMainLog()
+    {
+        return new Replica(ReplicaConfig.defaults(0, Membership.ofVoters(3)).withTiming(Timing.defaults()),
+            new MemoryJournal(), new RecordingOutbox());
+    }
+
+    @Test
+    void aLateHeartbeatOfACandidateThatThenDiesDoesNotDelayTheNextCampaign()
+    {
+        final Replica main = newMainLog();
+        final Heartbeat late = new Heartbeat().links(Ballot.NONE, Ballot.NONE, ALL, false, true);
+        late.link(nowNs, nowNs - 1_500 * MS, 0);
+        main.doWork(nowNs, nowNs);
+        main.inbox().onHeartbeat(2, late);
+        main.doWork(nowNs, nowNs);
+        main.inbox().onPrepare(2, Ballot.pack(1, 2), 1);
+
+        assertEquals(340, msUntil(() ->
+        {
+            main.inbox().onHeartbeat(1, heartbeat);
+            main.doWork(nowNs, nowNs);
+            return main.role() == Role.CANDIDATE;
+        }), 40);
+    }
+
     /** Returns how long a main log that follows member 1 takes to campaign after its last heartbeat. */
     private int msUntilTheMainLogLosesItsLeader()
     {
-        final Replica main = new Replica(ReplicaConfig.defaults(0, Membership.ofVoters(3))
-            .withTiming(Timing.defaults()), new MemoryJournal(), new RecordingOutbox());
+        final Replica main = newMainLog();
         final long ballot = Ballot.pack(1, 1);
         main.useGraceOf(pulses);
         main.doWork(nowNs, nowNs);

@@ -87,7 +87,7 @@ final class ClientMutants
             "return nextPosition(length) + HEAD_LENGTH + length - headPosition <= byteMask + 1L;",
             "return nextPosition(length) + HEAD_LENGTH + length - headPosition <= 2L * byteMask;"),
         Mutant.of("A silent member is treated as connected", "5, V3", "client/Members.java",
-            "member.isServing && nowNs - member.heardNs >= intervals.memberTimeoutNs()",
+            "member.isServing && nowNs - member.heardNs >= intervals.memberTimeoutNs(member.memberId)",
             "member.isServing && nowNs < member.heardNs"),
 
         // Subscriptions.
