@@ -177,7 +177,9 @@ public final class Rig
             "postgres", databases.get("postgres").url(), "mariadb", databases.get("mariadb").url()));
         settings.putAll(Map.of("version", version.version(), "old", isOld, "defaults", conditions.isProduction(),
             "load", conditions.hasLoad()));
-        final List<String> options = ClientJvm.flags(conditions, shell.directory().resolve(name + ".directives"));
+        final List<String> options = new ArrayList<>(List.of("-Xmx256m", "-Xmn16m", "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1", "-XX:+ExitOnOutOfMemoryError", "-XX:+DisplayVMOutputToStderr",
+            "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote", "-XX:+UseTransparentHugePages"));
         settings.forEach((key, value) -> options.add("-Dsoak." + key + "=" + value));
         // Take Synod's jars from the client version. Keep this module's classes and the third-party libraries.
         final String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
