@@ -145,11 +145,6 @@ public final class Member
             builder.environment().put("SYNOD_JAVA_OPTS", "-Xmx512m");
             Shell.useFineTimers(builder);
         }
-        else
-        {
-            // The procedures mostly wait for commands, which would get little CPU among the members' many threads.
-            builder.command().addAll(0, List.of("nice", "-n", "4"));
-        }
         return builder;
     }
 

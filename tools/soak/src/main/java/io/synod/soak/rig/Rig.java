@@ -187,7 +187,11 @@ public final class Rig
             .collect(Collectors.joining(File.pathSeparator, version.clientClassPath() + File.pathSeparator, ""));
         final ProcessBuilder builder = JavaProcess.command(options, classPath, Application.class.getName());
         // The application has many more busy threads than a member, and would starve the members on a slow machine.
-        builder.command().addAll(0, List.of("nice", "-n", conditions.isProduction() ? "5" : "8"));
+        builder.command().addAll(0, List.of("nice", "-n", "5"));
+        if (conditions.isProduction())
+        {
+            Shell.useFineTimers(builder);
+        }
         builder.directory(shell.directory().toFile()).redirectError(shell.directory().resolve(name + ".log").toFile());
         final ClientProcess process = applications.start(applications.add(new ClientProcess(name, ledger)), builder);
         process.readReports(shell.directory().resolve(name + ".events"));
