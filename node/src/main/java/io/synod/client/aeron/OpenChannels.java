@@ -8,7 +8,6 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentTerminationException;
 
 import io.synod.handle.Interrupts;
-import io.synod.handle.VirtualThreads;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.aeron.ClientChannels;
@@ -192,14 +191,7 @@ final class OpenChannels
     int work(final MemberAddresses members)
     {
         final int workCount = driver.drive();
-        if (!VirtualThreads.isVirtual(Thread.currentThread()))
-        {
-            sending.lock();
-        }
-        else if (!sending.tryLock())
-        {
-            return workCount;
-        }
+        sending.lock();
         try
         {
             final int more = driver.workForClient();
