@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
 import io.synod.applier.MachineBridge;
+import io.synod.journal.SharedVotes;
 import io.synod.journal.StorageFault;
 import io.synod.logs.SleepingTask;
 import io.synod.memory.MemoryRecord;
@@ -23,7 +24,6 @@ import io.synod.replica.HistoryCheck;
 import io.synod.replica.Replica;
 import io.synod.replica.ReplicaConfig;
 import io.synod.replica.ReplicaView;
-import io.synod.role.KnownVotes;
 import io.synod.simulator.check.MemberChecker;
 import io.synod.simulator.check.Violation;
 import io.synod.transport.ClockChannel;
@@ -67,7 +67,7 @@ final class SimMember extends SimPart
     private Replica replica;
     private PeerAdapter adapter;
     /** Unlike the file {@code node}, this loses nothing in a crash. */
-    private final KnownVotes votes = new KnownVotes();
+    private final SharedVotes votes = new SharedVotes();
     /** This and the channel are null unless {@link SimCluster#checksHistories}. */
     private HistoryCheck history;
     private HistoryChannel historyChannel;

@@ -12,11 +12,11 @@ import io.synod.codecs.peer.DivergedDecoder;
 import io.synod.codecs.peer.FillDecoder;
 import io.synod.codecs.peer.HistoryReportDecoder;
 import io.synod.codecs.peer.ReAcceptDecoder;
+import io.synod.journal.SharedVotes;
 import io.synod.memory.Memberships;
 import io.synod.protocol.HistoryFault;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Role;
-import io.synod.role.KnownVotes;
 import io.synod.scripts.HistoryNodes.Frame;
 import io.synod.scripts.HistoryNodes.Node;
 import io.synod.simulator.mutant.TestScript;
@@ -319,7 +319,7 @@ public final class HistoryCheckTest
     {
         divergeWithoutMember0(decideAtAHighBallotWithoutMember1(), 9);
         nodes.isLost = frame -> frame.to() == 0 && isReport(frame);
-        final Node returned = nodes.restart(0, nodes.copy(0), new KnownVotes());
+        final Node returned = nodes.restart(0, nodes.copy(0), new SharedVotes());
         nodes.runMs(100);
         nodes.isLost = frame -> false;
 

@@ -14,6 +14,7 @@ import io.synod.codecs.peer.AcceptedDecoder;
 import io.synod.codecs.peer.FrameHeaderDecoder;
 import io.synod.codecs.peer.PrepareDecoder;
 import io.synod.codecs.peer.PromiseDecoder;
+import io.synod.journal.SharedVotes;
 import io.synod.memory.Memberships;
 import io.synod.memory.MemoryJournal;
 import io.synod.protocol.HistoryFault;
@@ -145,7 +146,7 @@ final class HistoryNodes
 
     HistoryNodes()
     {
-        IntStream.range(0, 3).forEach(id -> nodes[id] = new Node(id, new MemoryJournal(), new KnownVotes(), true));
+        IntStream.range(0, 3).forEach(id -> nodes[id] = new Node(id, new MemoryJournal(), new SharedVotes(), true));
         runMs(5);
         elect(0);
     }
@@ -189,7 +190,7 @@ final class HistoryNodes
     /** Starts a member whose whole directory has gone back to a copy. */
     Node revert(final int id, final int copy)
     {
-        return restart(id, copy, new KnownVotes());
+        return restart(id, copy, new SharedVotes());
     }
 
     Node restart(final int id, final int copy, final KnownVotes votes)

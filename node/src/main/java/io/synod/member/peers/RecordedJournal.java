@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.synod.journal.SharedVotes;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.HistoryFault;
@@ -28,7 +29,7 @@ public final class RecordedJournal
     private final int logId;
     private final Path directory;
     private final Runnable onUrgentChange;
-    private final KnownVotes votes = new KnownVotes();
+    private final SharedVotes votes = new SharedVotes();
     private volatile int life;
     private volatile int verdict;
 

@@ -25,7 +25,7 @@ final class HistoryMutants
             "votes.onAccepted(log.gate.acceptedBallot(), log.acceptor.acceptedThrough())"),
         Mutant.of("A promise is recorded before it is durable", "14.1", OWN,
             "log.gate.isPromiseDurable(log.acceptor.promisedBallot())", "true"),
-        Mutant.of("A replacement inherits its predecessor's votes", "14.1", "role/KnownVotes.java",
+        Mutant.of("A replacement inherits its predecessor's votes", "14.1", "journal/SharedVotes.java",
             " && known.digest() == digest", ""),
         Mutant.of("A member ignores its own record", "14.2", CHECK, "checkHolds(recorded.copy(), memberId);", ""),
         Mutant.of("A lost chain goes unnoticed", "14.2", CHECK, "votes.chainBallot() > chainBallot ||", ""),
