@@ -363,5 +363,7 @@
         <field name="doubtLagNs" id="6" type="int64" description="How far such a time may have been behind"/>
         <field name="featureLevel" id="7" type="int32" description="A schema version that all members have reached"/>
         <field name="flags" id="8" type="NodeStateFlags" description="Whether an answer is wanted"/>
+        <field name="volume" id="9" type="int64" sinceVersion="7" description="A hash of the mount point of the sender's directory; 0 if unknown"/>
+        <field name="recordedVolume" id="10" type="int64" sinceVersion="7" description="The same, for the incarnation recordedDigest"/>
     </sbe:message>
 </sbe:messageSchema>

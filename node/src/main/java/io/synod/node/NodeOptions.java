@@ -99,8 +99,7 @@ final class NodeOptions
         "With an empty data directory, asks an existing cluster to admit this member.")
         .byDefault(false));
     static final Option<Boolean> AUTO_REPLACE = member(Option.of("autoReplace", BOOLEAN,
-        "A member that lost its data directory rejoins without an operator. List a disk that can be mounted " +
-        "late in /etc/fstab.")
+        "A member that lost its data directory rejoins without an operator.")
         .byDefault(false));
     static final Option<Boolean> START_BY_MAJORITY = member(Option.of("startByMajority", BOOLEAN,
         "The member with the lowest id forms a new cluster with a majority, instead of waiting for all members.")

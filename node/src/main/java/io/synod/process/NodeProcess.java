@@ -344,7 +344,8 @@ public final class NodeProcess implements AutoCloseable
                 new MemberMetrics(file.countersMetadata(), file.countersValues()),
                 new MemberWiring(streams, streams.peers(), new Sleeper(), new Sleeper(),
                 new SnapshotThreads(memberConfig.memberId()), errorLog::record, LogScope.DEFAULT,
-                new PeerGate(records, memberConfig.peerIdentity(), streams.peers(), streams.peers()::mute), clock));
+                new PeerGate(records, PendingMounts.OF_SYSTEM.volumeOf(memberConfig.directory(), memberConfig.start()),
+                memberConfig.peerIdentity(), streams.peers(), streams.peers()::mute), clock));
             process = new NodeProcess(config, journal, driver, member, file, errorLog, machine, spare);
             process.startThreads();
             isStarted = true;

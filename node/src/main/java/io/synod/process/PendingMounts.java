@@ -7,10 +7,12 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
 import io.synod.member.config.StartRules;
+import io.synod.member.peers.DataVolume;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.ConfigException.Prospect;
 
@@ -56,6 +58,21 @@ record PendingMounts(Path fstab, Path units, Path mounts)
         {
             throw new ConfigException("autoReplace: cannot check that " + directory + " is mounted: " + ex +
                 ". Start the member with --join instead, and run 'synod member replace'");
+        }
+    }
+
+    /** Returns the volume of a directory that exists. Peers know of volumes that nothing declares. */
+    DataVolume volumeOf(final Path directory, final StartRules start)
+    {
+        try
+        {
+            final Path real = directory.toRealPath();
+            return new DataVolume(real, pointsIn(mounts).stream().filter(real::startsWith)
+                .max(Comparator.comparingInt(Path::getNameCount)).orElse(null), start.autoReplace());
+        }
+        catch (final IOException ex)
+        {
+            return DataVolume.UNKNOWN;
         }
     }
 

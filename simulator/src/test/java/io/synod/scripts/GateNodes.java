@@ -15,6 +15,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.clock.TimeDoubt;
+import io.synod.member.peers.DataVolume;
 import io.synod.member.peers.FeatureLevel;
 import io.synod.member.peers.NodeRecords;
 import io.synod.member.peers.PeerGate;
@@ -68,7 +69,7 @@ final class GateNodes
             final MemberIdentity own = new MemberIdentity(1, 0, id);
             final CurrentMembership membership = newMembership();
             records = new NodeRecords(directory(id), digests[id], ++lives[id], doubt, nowNs);
-            gate = new PeerGate(records, own, this::offer, peers -> muted = peers);
+            gate = new PeerGate(records, DataVolume.UNKNOWN, own, this::offer, peers -> muted = peers);
             gate.connect(membership);
             encoder = new PeerEncoder(new PeerIdentity(own, membership), this::offer);
         }

@@ -15,6 +15,8 @@ public final class NodeState
     public long doubtThroughNs;
     public long doubtEndNs;
     public long doubtLagNs;
+    public long volume;
+    public long recordedVolume;
     public int featureLevel;
     public boolean wantsAnswer;
 }

@@ -42,6 +42,8 @@ public final class NodeStateChannel extends CountedFrames
             .doubtEndNs(state.doubtEndNs)
             .doubtLagNs(state.doubtLagNs)
             .featureLevel(state.featureLevel)
+            .volume(state.volume)
+            .recordedVolume(state.recordedVolume)
             .flags().clear().wantsAnswer(state.wantsAnswer);
         return head.to(to).send(TEMPLATE_ID, NodeStateEncoder.BLOCK_LENGTH, encoder.limit());
     }
@@ -69,6 +71,9 @@ public final class NodeStateChannel extends CountedFrames
         state.doubtEndNs = decoder.doubtEndNs();
         state.doubtLagNs = decoder.doubtLagNs();
         state.featureLevel = decoder.featureLevel();
+        final boolean hasVolumes = frame.version() >= NodeStateDecoder.volumeSinceVersion();
+        state.volume = hasVolumes ? decoder.volume() : 0;
+        state.recordedVolume = hasVolumes ? decoder.recordedVolume() : 0;
         state.wantsAnswer = decoder.flags().wantsAnswer();
         return isTime(state.doubtThroughNs) && isTime(state.doubtEndNs) && isTime(state.doubtLagNs) &&
             state.featureLevel >= 0 ? FrameError.NONE : FrameError.RANGE;

@@ -121,7 +121,9 @@ final class PeerFormats
     static final FrameFormat CLOCKS = format().with(ClockDecoder.TEMPLATE_ID, ClockDecoder.BLOCK_LENGTH);
 
     /** The messages for {@link NodeStateChannel}. */
-    static final FrameFormat NODE_STATES = format().with(NodeStateDecoder.TEMPLATE_ID, NodeStateDecoder.BLOCK_LENGTH);
+    static final FrameFormat NODE_STATES = format().with(NodeStateDecoder.TEMPLATE_ID, NodeStateDecoder.BLOCK_LENGTH)
+        .grownAt(NodeStateDecoder.TEMPLATE_ID, NodeStateDecoder.volumeSinceVersion(),
+        NodeStateDecoder.volumeEncodingOffset());
 
     private PeerFormats()
     {

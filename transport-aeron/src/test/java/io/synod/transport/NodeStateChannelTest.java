@@ -31,12 +31,21 @@ final class NodeStateChannelTest
         assertEquals(List.of(Frames.SENDER, 99L, -1L, 2L, 3L, 4L, 5L, 6L, 7, true),
             List.of(got.senderId, got.senderDigest, got.mark, got.recordedDigest, got.recordedMark,
             got.doubtThroughNs, got.doubtEndNs, got.doubtLagNs, got.featureLevel, got.wantsAnswer));
+        assertEquals(List.of(8L, 9L), List.of(got.volume, got.recordedVolume));
     }
 
     @Test
     void itsBytesArePinned() throws IOException
     {
         GoldenFile.check(Golden.NODE_STATE, frameOf(4));
+    }
+
+    @Test
+    void aStateOfRelease100HasNoVolumes() throws IOException
+    {
+        assertTrue(deliver(GoldenFile.read(Golden.NODE_STATE, "version6")));
+
+        assertEquals(List.of(3L, 0L, 0L), List.of(got.recordedMark, got.volume, got.recordedVolume));
     }
 
     @Test
@@ -72,6 +81,8 @@ final class NodeStateChannelTest
         state.doubtEndNs = 5;
         state.doubtLagNs = 6;
         state.featureLevel = 7;
+        state.volume = 8;
+        state.recordedVolume = 9;
         state.wantsAnswer = true;
         final byte[][] sent = new byte[1][];
         new NodeStateChannel(Frames.identity(Frames.SENDER).own, 99, NodeMessage.into(sent))

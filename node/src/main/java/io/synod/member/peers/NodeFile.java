@@ -26,7 +26,8 @@ import io.synod.protocol.Votes;
  *   doubt 0 0 0                           see {@link TimeDoubt}
  *   witnesses 0                           the set of members that have seen a later mark
  *   journal 0 0 0 7 5be1 3 0 ...          see {@link Journal}
- *   peer 1 03ee5d1f7a90b2c4 3b00c4e1aa 7  a peer's id, digest, latest mark and last version
+ *   peer 1 03ee5d1f7a90b2c4 3b00c4e1aa 7 10000002f
+ *                                         a peer's id, digest, latest mark, last version and {@link DataVolume}
  *   crc 5e1f09aa
  * </pre>
  *
@@ -47,7 +48,7 @@ record NodeFile(
     {
     }
 
-    record Peer(int id, long digest, long mark, int version)
+    record Peer(int id, long digest, long mark, int version, long volume)
     {
     }
 
@@ -93,7 +94,8 @@ record NodeFile(
         return new NodeFile(digest, new StartHistory(lines.get(1), lines.get(0)[1]), (int)level[0], (int)level[1],
             new Doubt(doubt[0], doubt[1], doubt[2]), lines.get(4)[0],
             linesNamed(text, "journal").map(Journal::of).toList(), linesNamed(text, "peer")
-            .map(peer -> new Peer((int)peer[0], peer[1], peer[2], (int)optional(peer, 3))).toList());
+            .map(peer -> new Peer((int)peer[0], peer[1], peer[2], (int)optional(peer, 3), optional(peer, 4)))
+            .toList());
     }
 
     private static Stream<long[]> linesNamed(final List<String> text, final String name)
@@ -121,7 +123,7 @@ record NodeFile(
         addLine(text, "doubt", doubt.throughNs, doubt.endNs, doubt.lagNs);
         addLine(text, "witnesses", witnesses);
         journals.forEach(journal -> addLine(text, "journal", journal.numbers()));
-        peers.forEach(peer -> addLine(text, "peer", peer.id, peer.digest, peer.mark, peer.version));
+        peers.forEach(peer -> addLine(text, "peer", peer.id, peer.digest, peer.mark, peer.version, peer.volume));
         ChecksummedText.store(directory, NAME, text);
     }
 

@@ -36,6 +36,7 @@ public final class NodeRecords
     private final int startId = new SecureRandom().nextInt();
     private final AtomicLongArray peerDigests = new AtomicLongArray(PeerIdentity.DIGESTS_LENGTH);
     private final AtomicLongArray peerMarks = new AtomicLongArray(PeerIdentity.DIGESTS_LENGTH);
+    private final AtomicLongArray peerVolumes = new AtomicLongArray(PeerIdentity.DIGESTS_LENGTH);
     private final AtomicIntegerArray peerVersions = new AtomicIntegerArray(PeerIdentity.DIGESTS_LENGTH);
     private final Map<Integer, RecordedJournal> journals = new ConcurrentSkipListMap<>();
     /** Only marks that are durable may be announced. */
@@ -64,6 +65,7 @@ public final class NodeRecords
             throw outdated();
         }
         saved.peers().forEach(peer -> record(peer.id(), peer.digest(), peer.mark()));
+        saved.peers().forEach(peer -> recordVolume(peer.id(), peer.volume()));
         // A start that the file has missed may be an older release's, and the whole cluster may have gone back with it.
         if (life == saved.life() + 1)
         {
@@ -155,6 +157,20 @@ public final class NodeRecords
         onUrgentChange();
     }
 
+    /** The {@link DataVolume} of the recorded incarnation of a peer. */
+    long volumeOf(final int peer)
+    {
+        return peerVolumes.get(peer);
+    }
+
+    void recordVolume(final int peer, final long volume)
+    {
+        if (peerVolumes.getAndSet(peer, volume) != volume)
+        {
+            onUrgentChange();
+        }
+    }
+
     /** Remembers a peer's mark, unless a later one of that incarnation is known. */
     void record(final int peer, final long peerDigest, final long mark)
     {
@@ -239,7 +255,8 @@ public final class NodeRecords
         final NodeFile next = new NodeFile(digest, history, level.floor(), life,
             new NodeFile.Doubt(doubt.throughNs(), doubt.endNs(), doubt.lagNs()), witnesses, storedJournals(),
             IntStream.range(0, peerDigests.length()).filter(peer -> digestOf(peer) != 0)
-            .mapToObj(peer -> new NodeFile.Peer(peer, digestOf(peer), markOf(peer), versionOf(peer))).toList());
+            .mapToObj(peer -> new NodeFile.Peer(peer, digestOf(peer), markOf(peer), versionOf(peer), volumeOf(peer)))
+            .toList());
         try
         {
             next.write(directory);

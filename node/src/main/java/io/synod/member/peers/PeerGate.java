@@ -29,6 +29,8 @@ public final class PeerGate
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(2);
 
     private final NodeRecords records;
+    private final DataVolume volume;
+    private final long volumeId;
     private final int memberId;
     private final FrameOrigin origin;
     private final NodeStateChannel channel;
@@ -52,9 +54,16 @@ public final class PeerGate
     private int levelEpoch;
 
     /** {@code mute} receives the set of peers to which nothing may be sent. */
-    public PeerGate(final NodeRecords records, final MemberIdentity own, final FrameSink sink, final LongConsumer mute)
+    public PeerGate(
+        final NodeRecords records,
+        final DataVolume volume,
+        final MemberIdentity own,
+        final FrameSink sink,
+        final LongConsumer mute)
     {
         this.records = records;
+        this.volume = volume;
+        volumeId = volume.id();
         this.mute = mute;
         memberId = own.memberId();
         origin = new FrameOrigin(own);
@@ -148,6 +157,10 @@ public final class PeerGate
         {
             records.check(peer, state.recordedMark);
         }
+        else if (membership == null)
+        {
+            volume.checkPredecessor(peer, state.recordedVolume);
+        }
         if (state.wantsAnswer || !MemberSet.contains(checked, peer))
         {
             due = MemberSet.with(due, peer);
@@ -157,6 +170,7 @@ public final class PeerGate
         {
             records.record(peer, state.senderDigest, state.mark);
             recordVersion(peer, origin.version());
+            records.recordVolume(peer, state.volume);
             records.level.raiseTo(state.featureLevel);
             records.doubt.merge(state.doubtThroughNs, state.doubtEndNs, state.doubtLagNs);
         }
@@ -242,6 +256,8 @@ public final class PeerGate
         state.mark = state.wantsAnswer ? 0 : records.mark();
         state.recordedDigest = records.digestOf(peer);
         state.recordedMark = records.markOf(peer);
+        state.volume = volumeId;
+        state.recordedVolume = records.volumeOf(peer);
         state.featureLevel = records.level.floor();
         state.doubtThroughNs = records.doubt.throughNs();
         state.doubtEndNs = records.doubt.endNs();
