@@ -265,6 +265,10 @@ public final class MemberDuty
     {
         takingPart.countDown();
         left.countDown();
+        if (takesPart())
+        {
+            state.history.close();
+        }
     }
 
     // Called by other threads.

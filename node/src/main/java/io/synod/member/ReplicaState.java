@@ -83,6 +83,7 @@ final class ReplicaState
     private final MemberMetrics metrics;
     private final Replica replica;
     private final ReplicaView view;
+    final HistoryWatch history;
     private final PeerAdapter peerAdapter;
     private final RequestAdapter requestAdapter;
     private final ClientService service;
@@ -129,7 +130,8 @@ final class ReplicaState
         ackedThrough = view::ackedThroughOf;
         final int windowSlots = config.replica().limits().windowSlots();
         latencies = new DecisionLatencies(metrics, SystemNanoClock.INSTANCE, config.isNamed() ? 1 : windowSlots);
-        peerAdapter = new PeerAdapter(identity, replica.inbox());
+        history = new HistoryWatch(member, replica, identity);
+        peerAdapter = history.adapter;
         final Services services = new Services();
         membership = new MembershipManager(config, replica, member.wiring.streams().peers(), senders, initial,
             services::hasOlderMember, peerAdapter::versionZeroMembers, snapshots.reports);
@@ -232,9 +234,9 @@ final class ReplicaState
             snapshotAdapter.onFrame(buffer, offset, length);
             links.feeder.wake();
         }
-        else if (peerAdapter.onFrame(buffer, offset, length))
+        else
         {
-            replica.onTraffic(peerAdapter.senderId());
+            history.onFrame(templateId, buffer, offset, length);
         }
     }
 
@@ -289,7 +291,7 @@ final class ReplicaState
         final boolean hasNewlyDecided = replica.decidedThrough() != announcedThrough;
         publishRole();
         final boolean needsApplier = hasNewlyDecided && bridge != null && !bridge.applyShort();
-        final int workCount = replicaWork + passed + retentionWork + service.work(nowNs);
+        final int workCount = replicaWork + passed + retentionWork + service.work(nowNs) + history.work(nowNs);
         if (role == Role.LEADER)
         {
             latencies.onProposed(view.proposedThrough(), service.commands(), nowNs);
@@ -351,7 +353,7 @@ final class ReplicaState
         final long machineNs = bridge == null ? Replica.UNTIL_WOKEN : bridge.restNs();
         final long partsNs =
             Math.min(Math.min(retentionNs, machineNs), Math.min(service.restNs(), membership.restNs()));
-        return partsNs == 0 ? 0 : Math.min(partsNs, replica.restNs());
+        return partsNs == 0 ? 0 : Math.min(Math.min(partsNs, history.restNs()), replica.restNs());
     }
 
     boolean needsVotes()
