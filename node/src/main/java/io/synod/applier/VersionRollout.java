@@ -278,7 +278,8 @@ public final class VersionRollout extends VersionReplies
             }
             isAnySilent |= levelOf(id) < 0;
         }
-        return requireLevel.test(level) || !isAnySilent;
+        // Release 1.0.0 has activated its format without raising the floor, and a later version must not go back.
+        return requireLevel.test(level) || level == VersionedPart.FORMAT_2_LEVEL && !isAnySilent;
     }
 
     private int propose(final VersionTally tally)

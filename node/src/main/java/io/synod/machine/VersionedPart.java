@@ -18,7 +18,7 @@ public final class VersionedPart
 {
     /** The peer schemas of the releases 0.3.0, 1.0.0 and 1.1.0. Each derives another schema from a service's code. */
     public static final int BASE_LEVEL = 5;
-    private static final int FORMAT_2_LEVEL = 6;
+    public static final int FORMAT_2_LEVEL = 6;
     public static final int NEWEST_LEVEL = 7;
 
     private static final long HASH_BASIS = 0xcbf29ce484222325L;
@@ -30,7 +30,7 @@ public final class VersionedPart
     private final Versioned code;
     private final int supported;
     /** For each level, from {@link #BASE_LEVEL} on. */
-    private final List<byte[]> schemas;
+    private final List<DirectBuffer> activations;
     private final long[] hashes;
 
     /** Null unless the state machine is a service. */
@@ -50,8 +50,10 @@ public final class VersionedPart
         }
         final byte[] schema = supported == 0 ? new byte[0] : code.schema().clone();
         build = supported == 0 ? null : code.serviceBuild();
-        schemas = build == null ?
+        final List<byte[]> schemas = build == null ?
             List.of(schema, schema, schema) : List.of(build.baseSchema(), build.schemaOf100(), schema);
+        activations = supported == 0 ? List.of() :
+            schemas.stream().map(each -> VersionDescriptor.encode(key, supported, each)).toList();
         hashes = schemas.stream().mapToLong(VersionedPart::hashOf).toArray();
         stored = build == null ? 0 : 1;
     }
@@ -149,7 +151,7 @@ public final class VersionedPart
     /** As {@link #activation()}, in a form that members with this peer schema can run. */
     public DirectBuffer activation(final int level)
     {
-        return VersionDescriptor.encode(key, supported, schemas.get(indexOf(level)));
+        return activations.get(indexOf(level));
     }
 
     /** Throws unless this member's code supports a version. {@code source} names what has that version. */

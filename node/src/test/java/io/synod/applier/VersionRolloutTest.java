@@ -247,6 +247,7 @@ final class VersionRolloutTest
         final VersionedPart part = versions.versioned().get(0);
         schemaVersions[peer(1)] = 7;
         schemaVersions[peer(2)] = level;
+        featureLevel = level == 6 ? 5 : level;
         work(1);
         rollout.onVersionReport(peer(1), polls.get(peer(1)), new Report(1, part.schemaHash(7), true));
         rollout.onVersionReport(peer(2), polls.get(peer(2)), new Report(1, part.schemaHash(level), true));
@@ -268,6 +269,18 @@ final class VersionRolloutTest
         rollout.onVersionReport(peer(1), polls.get(peer(1)), new Report(1, part.schemaHash(7), true));
 
         assertEquals(part.activation(level).capacity(), activatedLength());
+    }
+
+    @Test
+    void theNewestSchemaWaitsForMembersThatHaveNoReplica()
+    {
+        final VersionedPart part = versions.versioned().get(0);
+        featureLevel = 6;
+        Arrays.fill(schemaVersions, 7);
+        work(1);
+        polls.forEach((id, poll) -> rollout.onVersionReport(id, poll, new Report(1, part.schemaHash(7), true)));
+
+        assertEquals(part.activation(6).capacity(), activatedLength());
     }
 
     private int activatedLength()
