@@ -107,7 +107,8 @@ public final class HistoryCheck extends ReplicaPart implements HistoryInbox
     /** See {@link Replica#restNs}. */
     public long restNs()
     {
-        final long holdNs = isHolding && holdEndNs != NOT_YET ? holdEndNs - step.nowNs() : Replica.UNTIL_WOKEN;
+        final boolean canEndHold = isHolding && holdEndNs != NOT_YET && answered != MemberSet.EMPTY;
+        final long holdNs = canEndHold ? holdEndNs - step.nowNs() : Replica.UNTIL_WOKEN;
         return due != MemberSet.EMPTY ? 0 : Math.max(0, Math.min(holdNs, own.restNs()));
     }
 
