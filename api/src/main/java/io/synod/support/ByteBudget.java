@@ -13,7 +13,8 @@ import java.util.function.Supplier;
  * budget has left. So a queue that has stalled takes about half of what was free, and leaves space for the others.
  * <p>
  * That rule ignores the length of the new element. So the longest element fits whenever a short one does, and the total
- * can exceed the limit by one element. Thread-safe, and without locks.
+ * can exceed the limit by one element. An empty queue may take one element until the total is twice the limit, so that
+ * stalled queues do not stop the others. Thread-safe, and without locks.
  */
 public final class ByteBudget
 {
@@ -79,7 +80,8 @@ public final class ByteBudget
         private boolean fits(final long bytes, final long totalBytes)
         {
             final long own = used.get();
-            return own < limit - totalBytes || own + bytes <= GUARANTEED_BYTES;
+            return own < limit - totalBytes || own + bytes <= GUARANTEED_BYTES ||
+                own == 0 && totalBytes - limit < limit;
         }
 
         /** Takes the bytes if there is space for them. */

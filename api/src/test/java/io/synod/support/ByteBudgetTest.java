@@ -57,14 +57,22 @@ final class ByteBudgetTest
     }
 
     @Test
-    void manyQueuesStayWithinTheLimit()
+    void manyQueuesStayWithinTwiceTheLimit()
     {
         int total = 0;
         for (int i = 0; i < 1000; i++)
         {
             total += fill(budget.newShare());
         }
-        assertEquals(16, total);
+        assertEquals(32, total);
+    }
+
+    @Test
+    void anEmptyQueueTakesALongElementAlthoughStalledOnesHaveUsedUpTheBudget()
+    {
+        budget.newShare().overdraw(16 * MIB);
+
+        assertEquals(1, fill(share));
     }
 
     @Test
@@ -80,7 +88,7 @@ final class ByteBudgetTest
     void aReleaseByAnotherQueueEndsAWait() throws Exception
     {
         final ByteBudget.Share other = budget.newShare();
-        other.overdraw(16 * MIB);
+        other.overdraw(32 * MIB);
         startWaiting();
 
         other.release(1);
@@ -106,7 +114,7 @@ final class ByteBudgetTest
     @Test
     void anInterruptedWaitTakesNothing()
     {
-        budget.newShare().overdraw(16 * MIB);
+        budget.newShare().overdraw(32 * MIB);
 
         startWaiting().interrupt();
 
