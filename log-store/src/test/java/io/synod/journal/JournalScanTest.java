@@ -149,6 +149,20 @@ class JournalScanTest
     }
 
     @Test
+    void aLostHeaderBeforeTheFirstMarkOfATruncatedJournalIsHarmless() throws IOException
+    {
+        final long position = journal.positionOf(SLOTS);
+        journal.appendState(new AcceptorState().chain(BALLOT, BALLOT, 1, SLOTS).decided(SLOTS, 0));
+        Journals.settle(journal);
+        assertTrue(journal.truncate(SLOTS, Long.MAX_VALUE));
+        assertTrue(position > journal.firstPositionKept());
+        overwrite(position, new byte[HEADER_LENGTH]);
+
+        scan().review(1_000_000_000L);
+        assertNull(journal.repairs().lostFile());
+    }
+
+    @Test
     void aLostHeaderIsNoLongerReportedOnceLaterRecordsReplaceIt() throws IOException
     {
         final Entry lost = Journals.entry(SLOTS + 1, BALLOT, 8);
