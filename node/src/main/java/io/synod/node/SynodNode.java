@@ -205,6 +205,7 @@ public final class SynodNode extends MainLog
             CloseHelper.quietClose(pages);
             throw ex;
         }
+        FileSystemCheck.OF_PROCESS.log(config, setup.live().logLevel());
         if (node.process.replicaManager() != null)
         {
             node.startNamedLogs(kinds);

@@ -60,6 +60,8 @@ final class NodeLogTest
     private static class Lines extends Handler
     {
         private final List<String> all = new CopyOnWriteArrayList<>();
+        /** Kept apart, because they depend on the machine's temporary directory. */
+        private final List<String> ofFileSystems = new CopyOnWriteArrayList<>();
         private final List<Throwable> thrown = new CopyOnWriteArrayList<>();
 
         @Override
@@ -69,7 +71,8 @@ final class NodeLogTest
             {
                 thrown.add(line.getThrown());
             }
-            all.add(line.getLevel() + " " + line.getMessage());
+            final boolean isOfFileSystem = line.getMessage().contains(": unsupported file system: ");
+            (isOfFileSystem ? ofFileSystems : all).add(line.getLevel() + " " + line.getMessage());
         }
 
         /** Waits for a line that begins so, and forgets all up to it. */
@@ -277,6 +280,8 @@ final class NodeLogTest
         {
             try (SynodNode node = Nodes.start(config(0, members, disk)); Appender appender = node.newAppender())
             {
+                assertEquals(1, lines.ofFileSystems.size());
+                assertTrue(lines.ofFileSystems.get(0).matches("WARNING member 0: .* is on tmpfs, .*"));
                 final UnsafeBuffer command = new UnsafeBuffer(new byte[16 << 10]);
                 TestCluster.await("full", () ->
                 {
