@@ -103,6 +103,32 @@ public final class SnapshotRuns
         }
     }
 
+    /** The newest slots fill the disk of a member that lacks older ones. Its peers still have all entries. */
+    public static final class HoleOnFullDisk
+    {
+        private HoleOnFullDisk()
+        {
+        }
+
+        public static SimReport run(final long seed)
+        {
+            // Members retain nothing, but no snapshot is ever due.
+            final DiskOptions disks = DirectedRun.keeping(SEGMENT_LENGTH).withSize(SEGMENT_LENGTH, Long.MAX_VALUE);
+            return new DirectedRun(seed, 3, DirectedRun.limits(16), disks, NO_CLIENTS).play(run ->
+            {
+                final SimMember member = run.next(run.awaitLeader());
+                run.connect(member, false);
+                member.disk.fill(FOREVER_NS);
+                run.decide(150);
+                run.connect(member, true);
+                run.pass(100 * MS);
+                run.decide(1);
+                final long decided = run.awaitLeader().replica().decidedThrough();
+                run.await("the member has caught up", () -> member.replica().decidedThrough() >= decided);
+            });
+        }
+    }
+
     /** A follower truncates the values that its promise has reported, before the new leader proposes them again. */
     public static final class TruncationAfterPromise
     {

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 import io.synod.simulator.FullDiskRuns;
+import io.synod.simulator.LateEchoRun;
 import io.synod.simulator.OldSnapshotsRun;
 import io.synod.simulator.ReturningPeerRun;
 import io.synod.simulator.SnapshotRuns;
@@ -33,6 +34,9 @@ final class DirectedMutantTest
             Mutant.of("Promises use up the space for the mark of a snapshot", "11 V2", "journal/JournalTail.java",
                 "return ensureSpace(recordLength, reserveLength / SNAPSHOT_PART);",
                 "return ensureSpace(recordLength, 0);")),
+        group(SnapshotRuns.HoleOnFullDisk.class,
+            Mutant.of("A full member that retains nothing waits for the entries", "11 V2",
+                "retention/RetentionManager.java", "return config.bytes() == 0 &&", "return config.bytes() < 0 &&")),
         group(SnapshotRuns.CrashAfterInstall.class,
             Mutant.of("A snapshot leaves the chain's first slot where it was", "2; SnapDrops", "role/Acceptor.java",
                 "journal.dropThrough(slot);\n        chainFrom = Math.max(chainFrom, slot + 1);",
@@ -46,6 +50,9 @@ final class DirectedMutantTest
                 .and("return wasDown && !isDown && ", "return wasDown && isDown && !isDown && "),
             Mutant.of("A former leader's fills flood the stream", "13, V13", "transport/BulkPacer.java",
                 " && isWaiting)", ")")),
+        group(LateEchoRun.class,
+            Mutant.of("One late heartbeat fixes the length of a deferral", "6, V1", "replica/Replica.java",
+                "elector.reviewDeferral(nowNs);", "")),
         group(OldSnapshotsRun.class,
             Mutant.of("A closing session counts only the requests whose sequences are remembered", "I13",
                 "session/ProducerTable.java", "recent.skip(forgotten);", "")));

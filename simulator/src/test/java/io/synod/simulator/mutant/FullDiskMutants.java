@@ -18,8 +18,6 @@ final class FullDiskMutants
         Mutant.of("A full log waits until a snapshot is due", "11 V2", "retention/FullDisk.java",
             "return taker.startInPlaceOfOlder(verifiedSlot) ? 1 : 0;",
             "return 0;"),
-        Mutant.of("A full member that retains nothing waits for the entries", "11 V2",
-            "retention/RetentionManager.java", "return config.bytes() == 0 &&", "return config.bytes() < 0 &&"),
         Mutant.of("New files take the space that the next snapshot needs", "11 V2", "retention/RetentionManager.java",
             "            log.leave(needed);\n",
             "")

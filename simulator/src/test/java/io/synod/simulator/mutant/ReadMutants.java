@@ -33,6 +33,7 @@ final class ReadMutants
         Mutant.of("A lease starts at the response, not the request", "12, I18", "role/ReadRounds.java",
             "        count(ballot);\n        final boolean isCovered",
             "        askedNs = answered < asked ? nowNs : askedNs;\n" +
+                "        askedWallNs = answered < asked ? lease.wallNs() : askedWallNs;\n" +
                 "        count(ballot);\n        final boolean isCovered"));
 
     /** For {@link io.synod.scripts.SuspendedLeaderTest}. */
