@@ -51,7 +51,6 @@ class MutantTest
             MutantGroup.of(SeekingSeeds.class, StartMutants.ALL, WORST_LIMIT).median(MEDIAN_LIMIT),
             MutantGroup.of(ProducersRun.class, ProducerMutants.ALL, WORST_LIMIT).median(MEDIAN_LIMIT),
             MutantGroup.of(MachineSeeds.class, ReplyMutants.ALL, WORST_LIMIT).median(MEDIAN_LIMIT),
-            MutantGroup.of(LeaseSeeds.class, ReadMutants.LEASES, WORST_LIMIT).median(RARE_MEDIAN_LIMIT),
             MutantGroup.of(MachineLeaseSeeds.class, List.of(ReadMutants.EARLY_LEADER), WORST_LIMIT)
                 .median(RARE_MEDIAN_LIMIT),
             MutantGroup.of(WideAreaRun.class, WideAreaMutants.ALL, WORST_LIMIT).median(MEDIAN_LIMIT),

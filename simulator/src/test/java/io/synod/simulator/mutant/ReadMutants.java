@@ -28,16 +28,13 @@ final class ReadMutants
             "return rounds.start();"),
         EARLY_LEADER);
 
-    /** For {@link LeaseSeeds}. */
-    static final List<Mutant> LEASES = List.of(
+    /** For {@link io.synod.scripts.SuspendedLeaderTest}. */
+    static final List<Mutant> SUSPENSIONS = List.of(
         Mutant.of("A lease starts at the response, not the request", "12, I18", "role/ReadRounds.java",
             "        count(ballot);\n        final boolean isCovered",
             "        askedNs = answered < asked ? nowNs : askedNs;\n" +
                 "        askedWallNs = answered < asked ? lease.wallNs() : askedWallNs;\n" +
-                "        count(ballot);\n        final boolean isCovered"));
-
-    /** For {@link io.synod.scripts.SuspendedLeaderTest}. */
-    static final List<Mutant> SUSPENSIONS = List.of(
+                "        count(ballot);\n        final boolean isCovered"),
         Mutant.of("A lease outlasts a suspension", "12, I18", "role/ReadLease.java", " && wallNs < untilWallNs", ""),
         Mutant.of("A lease starts at the response on the wall clock", "12, I18", "role/ReadLease.java",
             "untilWallNs = askedWallNs + ", "untilWallNs = wallNs + "),
