@@ -34,6 +34,12 @@ public enum OperatingSystem
         return this != WINDOWS;
     }
 
+    /** Whether the system offers ext4 and XFS, so that another file system is worth a warning. */
+    public boolean hasExt4AndXfs()
+    {
+        return this == LINUX;
+    }
+
     public boolean syncsDirectories()
     {
         return this != WINDOWS;

@@ -43,7 +43,7 @@ final class FileSystemCheck
     /** Returns a warning for each unsupported volume that has had none. Other systems than Linux get none. */
     List<String> warnings(final Path dataDirectory)
     {
-        final Stream<String> names = system == OperatingSystem.LINUX ? DIRECTORIES.stream() : Stream.empty();
+        final Stream<String> names = system.hasExt4AndXfs() ? DIRECTORIES.stream() : Stream.empty();
         return names.flatMap(name -> warning(dataDirectory.resolve(name)).stream()).toList();
     }
 
