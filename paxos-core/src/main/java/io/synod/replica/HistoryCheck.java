@@ -275,7 +275,8 @@ public final class HistoryCheck extends ReplicaPart implements HistoryInbox
     {
         history.sendDiverged(from, slot);
         onDiverged(from, slot);
-        final boolean isLeftBehind = isLater && !isMajority(MemberSet.with(agreeing, memberId));
+        // During the hold, a peer that agrees may still answer. The next message of this peer repeats the query.
+        final boolean isLeftBehind = isLater && !isHolding && !isMajority(MemberSet.with(agreeing, memberId));
         if (isLeftBehind || isUncompared(from))
         {
             throw diverged(slot, "member " + from + " has");

@@ -327,6 +327,20 @@ public final class HistoryCheckTest
     }
 
     @Test
+    void aRestartedMemberWaitsForThePeerThatAgreesBeforeItYields()
+    {
+        divergeWithoutMember0(decideAtAHighBallotWithoutMember1(), 9);
+        final Node returned = nodes.restart(0, nodes.copy(0), new SharedVotes());
+        final Node restarted = nodes.restart(2);
+        nodes.isLost = frame -> isReport(frame) && (frame.to() == 0 || frame.from() == 1);
+        nodes.runMs(100);
+        nodes.isLost = frame -> false;
+
+        assertMember0Diverged(returned, "most voters have another value");
+        assertNull(restarted.fault);
+    }
+
+    @Test
     void aMemberThatWasOnlyPausedStopsAtTheNewLeadersReport()
     {
         divergeWithoutMember0(decideWithoutMember1(2), 9);
@@ -356,7 +370,7 @@ public final class HistoryCheckTest
         nodes.stop(2);
         nodes.restart(0);
         final Node node = nodes.restart(1);
-        nodes.runMs(100);
+        nodes.runMs(500);
         nodes.restart(2);
         nodes.runMs(2000);
 

@@ -80,8 +80,10 @@ final class OutdatedJournalTest
         nodes[2].close();
         revertUnnoticed(paths.get(1));
         start(0);
-        Processes.awaitOutput(1, "decided other commands than the cluster", "doctor", "--members", members);
+        Processes.awaitOutput(1, "decided other commands", "doctor", "--members", members);
+        // If member 0 has the values of the later ballot, it yields only to a majority.
         start(2);
+        Processes.awaitOutput(1, "decided other commands than the cluster", "doctor", "--members", members);
         paths.subList(0, 2).forEach(path ->
             Processes.await(path + " is set aside", () -> Files.exists(directoryOf(2).resolve(path + ".old"))));
         LOGS.subList(0, 2).forEach(this::awaitLive);
