@@ -40,7 +40,7 @@ final class BatchEndTest
     private static final Set<String> READS = Set.of("inbox", "memberId", "role", "leaderBallot", "decidedThrough",
         "decidedSequence", "sessions", "positions", "snapshots", "reads", "unneededThrough", "ignored", "view",
         "timeNs", "isJournalFull", "roleCause", "onTraffic", "applicationReady", "enableStandingHeartbeats", "restNs",
-        "campaignSoon", "treatDemotionsAsRemovals", "timeSettled", "useGraceOf");
+        "campaignSoon", "treatDemotionsAsRemovals", "timeSettled", "useGraceOf", "awaitedPeers", "pollGap");
 
     private static final Set<String> OFFERS = Set.of("offer", "offerAll");
 
