@@ -122,7 +122,7 @@ final class SubscriberCoreTest
         {
             said.datagrams[0]++;
             // Every other datagram follows a lost one.
-            said.commandBytes[0] += i % 2 * 1000;
+            said.commandBytes[0] += i % 2 * 1000L;
             passWithCommandsDue(1);
         }
 

@@ -36,10 +36,10 @@ record DeadLetterProducer(OrderedLog log, DeadLetter letter)
             // Such a reader has no position, so it reads a record again only on purpose.
             return log.appendAsync(command);
         }
-        final String name = name();
-        return CompletableFuture.completedFuture(name).thenCompose(log::openProducer)
-            .handle((producer, ex) -> ex == null ? append(producer, command) : appendPlainly(command, ex))
-            .thenCompose(sequence -> sequence);
+        final CompletableFuture<LogProducer> opened =
+            CompletableFuture.completedFuture(name()).thenCompose(log::openProducer);
+        return opened.handle((producer, ex) -> ex)
+            .thenCompose(ex -> ex == null ? append(opened.join(), command) : appendPlainly(command, ex));
     }
 
     /** The time distinguishes the record from one with the same sequence in a restored or recreated log. */
