@@ -99,7 +99,7 @@ class PartitionBatchesTest
     void aSendWaitsWhileOtherPartitionsFillTheBudget() throws Exception
     {
         final CompletableFuture<Long> other = new PartitionBatches(this::append, () -> null, budget)
-            .add(List.of(new byte[16 << 20]));
+            .add(List.of(new byte[32 << 20]));
         final FutureTask<CompletableFuture<Void>> sending = new FutureTask<>(() -> send(100));
         final Thread sender = new Thread(sending);
         sender.start();
