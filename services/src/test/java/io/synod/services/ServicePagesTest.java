@@ -50,9 +50,8 @@ class ServicePagesTest
         final List<String> arguments =
             new ArrayList<>(List.of("-proc:none", "-cp", CLASS_PATH, "-d", project.toString()));
         final List<String> sources = new ArrayList<>(blocks("services.md", "java"));
-        sources.addAll(blocks("service-events.md", "java"));
-        sources.addAll(blocks("service-callers.md", "java"));
-        sources.addAll(blocks("service-state.md", "java"));
+        sources.addAll(blocks("../reference/services.md", "java"));
+        sources.add(blocks("service-state.md", "java").get(0));
         for (final String block : sources)
         {
             final String source = block.startsWith("package ") ? block :
@@ -75,13 +74,20 @@ class ServicePagesTest
         return process;
     }
 
+    /** Returns the first block of text after a class. */
+    private static String outputOf(final String page, final String main) throws IOException
+    {
+        return Pattern.compile("(?ms)class " + main.substring(main.indexOf('.') + 1) + " .*?^```text\n(.*?)^```$")
+            .matcher(Files.readString(PAGES.resolve(page))).results().findFirst().orElseThrow().group(1);
+    }
+
     private static void assertPrints(final String page, final String main, final String... arguments) throws IOException
     {
         final JavaProcess process = start(main, arguments);
         try
         {
             assertEquals(0, process.awaitExitCode(120), process::toString);
-            final List<String> expected = blocks(page, "text").get(0).lines().toList();
+            final List<String> expected = outputOf(page, main).lines().toList();
             final List<String> printed = Files.readAllLines(project.resolve(main + ".log"));
             assertEquals(expected, printed.stream().filter(expected::contains).toList(), process::toString);
         }
@@ -139,12 +145,12 @@ class ServicePagesTest
     @Test
     void theAuctionPrintsItsEvents() throws IOException
     {
-        assertPrints("service-events.md", "auction.AuctionDemo");
+        assertPrints("services.md", "auction.AuctionDemo");
     }
 
     @Test
     void theWalletCountsEachPaymentOnce() throws IOException
     {
-        assertPrints("service-callers.md", "wallet.WalletDemo");
+        assertPrints("services.md", "wallet.WalletDemo");
     }
 }
