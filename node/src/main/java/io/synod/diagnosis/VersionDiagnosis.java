@@ -175,18 +175,22 @@ public final class VersionDiagnosis
     {
         final Stream<String> versions = byMachine.keySet().stream().map(machine ->
             nameOf(machine) + ": version " + active(machine) + " is active; deployed: " + deployed(machine));
-        final Stream<String> oldCode = byMachine.keySet().stream().filter(machine -> active(machine) > 1 &&
-            membersWithDetails(machine, each -> each.stored() > 0) != MemberSet.EMPTY).map(this::oldCode);
+        final Stream<String> oldCode = byMachine.keySet().stream()
+            .flatMap(machine -> oldCode(machine).map(line -> nameOf(machine) + ": " + line).stream());
         return Stream.concat(Stream.concat(versions, oldCode), notes().stream()).toList();
     }
 
     /** Says whether the code of a service's earlier versions may be deleted. A silent member may need it. */
-    private String oldCode(final String machine)
+    private Optional<String> oldCode(final String machine)
     {
         final int active = active(machine);
+        if (active <= 1 || membersWithDetails(machine, each -> each.stored() > 0) == MemberSet.EMPTY)
+        {
+            return Optional.empty();
+        }
         final long needing = members & ~membersWithDetails(machine, each -> each.stored() >= active);
-        return nameOf(machine) + ": the code before version " + active + (needing == MemberSet.EMPTY ?
-            " is no longer needed" : " is still needed by " + StatusFormat.members(needing));
+        return Optional.of("the code before version " + active + (needing == MemberSet.EMPTY ?
+            " is no longer needed" : " is still needed by " + StatusFormat.members(needing)));
     }
 
     /** Describes what each pending activation is waiting for. These are steps of an upgrade, not problems. */
@@ -219,9 +223,9 @@ public final class VersionDiagnosis
     {
         final List<List<String>> rows = byMachine.keySet().stream().map(machine -> List.of(
             machine.isEmpty() ? "(main)" : machine, Integer.toString(active(machine)), deployed(machine),
-            newest(machine) > active(machine) ? awaited(machine) : "")).toList();
-        return rows.isEmpty() ? Optional.empty() : Optional.of(
-            new StateTable("Versions", List.of("state machine", "active", "deployed", "pending"), rows, ""));
+            newest(machine) > active(machine) ? awaited(machine) : "", oldCode(machine).orElse(""))).toList();
+        return rows.isEmpty() ? Optional.empty() : Optional.of(new StateTable(
+            "Versions", List.of("state machine", "active", "deployed", "pending", "old code"), rows, ""));
     }
 
     void diagnose(final List<Symptom> symptoms)

@@ -88,8 +88,8 @@ public final class MachineReport
     }
 
     /**
-     * Why this member's answers cannot be relied on; null if they can. A difference does not count if a majority has
-     * this member's state. Any thread may call this.
+     * Why this member's answers or snapshots cannot be relied on; null if they can. A difference does not count if a
+     * majority has this member's state. Any thread may call this.
      */
     public String problem()
     {
@@ -99,6 +99,12 @@ public final class MachineReport
             return "the state machines have diverged: " + divergence.describe();
         }
         final MachineMethod method = stuckMethod;
-        return method == MachineMethod.NONE ? null : "the state machine is stuck in " + method.javaName();
+        if (method != MachineMethod.NONE)
+        {
+            return "the state machine is stuck in " + method.javaName();
+        }
+        // The cause may quote the state, and anyone can read this text.
+        return alarms.isRaised(AlarmKind.SNAPSHOT_UNRESTORABLE) ?
+            "its snapshots cannot be written or restored: run 'synod doctor'" : null;
     }
 }

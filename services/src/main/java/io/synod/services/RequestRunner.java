@@ -30,6 +30,7 @@ final class RequestRunner
     private static final String NOT_UNDONE =
         ". The state may have changed, because an exception does not undo what the command did before it";
 
+    final CallCounts counts = new CallCounts();
     private final ReplicatedContext context;
     private final Failures failures;
     private final JsonOutput output = new JsonOutput();
@@ -221,6 +222,7 @@ final class RequestRunner
 
     private Object invoke(final Object state, final RequestReader.Call call) throws Refusal
     {
+        counts.onCall(call.method().name);
         try
         {
             return call.method().invoke(state, call.arguments());
@@ -228,6 +230,7 @@ final class RequestRunner
         catch (final Exception ex)
         {
             RequestReader.rethrowErrors(ex);
+            counts.onException(call.method().name);
             final String declared = call.method().declaredNameOf(ex, context.encoding.schema);
             if (declared != null)
             {

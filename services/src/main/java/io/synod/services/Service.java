@@ -478,10 +478,13 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     @Override
     public List<StateTable> tables()
     {
-        return List.of(new StateTable("Service " + code.type.service.type.getSimpleName(),
-            List.of("Timers", "Presences", "Events kept", "Failures since startup", "Last failure", "Idempotency keys"),
+        final String name = code.type.service.type.getSimpleName();
+        return List.of(new StateTable("Service " + name,
+            List.of("Timers", "Presences", "Events kept", "Failures since startup", "Last failure", "Idempotency keys",
+                "Size in the heap"),
             List.of(Stream.of(context.timers.all().size(), context.presences.count(), context.events.count(),
-                failures.count(), failures.last(), context.outcomes.count()).map(String::valueOf).toList()),
-            state.proofNote()));
+                failures.count(), failures.last(), context.outcomes.count(), whole.size())
+                .map(String::valueOf).toList()),
+            state.proofNote()), runner.counts.table(name));
     }
 }

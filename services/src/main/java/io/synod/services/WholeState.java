@@ -106,6 +106,29 @@ final class WholeState implements ServiceState
         }
     }
 
+    /** Describes the heap that the state takes. A large one is not measured for that, because commands would wait. */
+    String size()
+    {
+        final long bytes = state.isManual() || context.version == 0 ? 0 : isLarge() ? heapBytes : measureIfSmall();
+        if (bytes == 0)
+        {
+            return isLarge() ? "large; see a follower" : "not measured";
+        }
+        return "about " + (bytes < 10 << 20 ? Math.max(1, bytes >> 10) + " KiB" : (bytes >> 20) + " MiB");
+    }
+
+    private long measureIfSmall()
+    {
+        try
+        {
+            return context.encoding.state.write(state.instance(), new StateHash(MAX_SMALL_LENGTH, () -> {}));
+        }
+        catch (final IOException tooLongOrUnstorable)
+        {
+            return heapBytes;
+        }
+    }
+
     @Override
     public boolean isLarge()
     {

@@ -74,6 +74,16 @@ class CallsTest
     }
 
     @Test
+    void theStatusPageShowsTheSizeOfTheStateAndTheCallsOfEachMethod()
+    {
+        host.command("{'crash':[false]}");
+        host.command("{'crash':[false]}");
+        host.command("{'unknown':[]}");
+        assertEquals(List.of(List.of("crash", "2", "2")), host.service.tables().get(1).rows());
+        assertEquals("about 1 KiB", host.service.tables().get(0).rows().get(0).get(6));
+    }
+
+    @Test
     void anotherExceptionIsAResponseButAnErrorStopsTheMember()
     {
         assertEquals("'error':'@failed','message':'crash threw IllegalStateException: broken. The state may " +

@@ -149,7 +149,7 @@ class TimersTest
         host.timers.keySet().forEach(host.service::onTimerSkipped);
         assertEquals("'result':false", host.query("{'isPresent':['ann']}"));
         assertEquals("'result':false", host.command("{'@renew':['ann',7]}"));
-        assertEquals(Host.active(create()).service.tables(), host.service.tables());
+        assertEquals(List.of("0", "0", "0", "0"), host.service.tables().get(0).rows().get(0).subList(0, 4));
         assertEquals(List.of(), host.service.state().calls);
     }
 

@@ -98,8 +98,20 @@ public final class OldCodeTest
         assertFalse(statusWith(0, 0, 0).contains("needed"));
     }
 
-    /** The arguments are the versions in the oldest snapshots of those of three members that respond. */
+    @Test
+    void theStatusPageShowsWhetherOldCodeIsNeeded()
+    {
+        assertTrue(diagnosisWith(2, 1, 2).table().toString().contains("is still needed by member 1"));
+        assertTrue(diagnosisWith(2, 2, 2).table().toString().contains("is no longer needed"));
+    }
+
     private static String statusWith(final int... stored)
+    {
+        return diagnosisWith(stored).lines().toString();
+    }
+
+    /** The arguments are the versions in the oldest snapshots of those of three members that respond. */
+    private static VersionDiagnosis diagnosisWith(final int... stored)
     {
         return new VersionDiagnosis(IntStream.range(0, stored.length).mapToObj(id ->
         {
@@ -108,6 +120,6 @@ public final class OldCodeTest
             status.versions.add(new MachineVersion("", "", 2, 2, 1, true));
             status.versionDetails(Map.of(status.versions.get(0), new VersionDetails(1, stored[id])));
             return new ClusterAdmin.Answer(new MemberAddress(id, "127.0.0.1", 20_000 + id), null, status);
-        }).toList()).lines().toString();
+        }).toList());
     }
 }

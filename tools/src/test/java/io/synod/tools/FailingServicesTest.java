@@ -5,6 +5,9 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,6 +48,7 @@ import io.synod.services.ServiceClient;
 import io.synod.simulator.VersionedHash;
 import io.synod.support.Causes;
 import io.synod.testing.LocalCluster;
+import io.synod.testkit.LoopbackPorts;
 import io.synod.testkit.Steady;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -181,8 +185,13 @@ final class FailingServicesTest
 
     private static LocalCluster start(final int size, final Supplier<ReplicatedStateMachine> factory)
     {
+        return builder(size, factory).start();
+    }
+
+    private static LocalCluster.Builder builder(final int size, final Supplier<ReplicatedStateMachine> factory)
+    {
         return Steady.of(LocalCluster.builder(size)::option).stateMachine(factory)
-            .machineKind(new Kind("counter", factory)).start();
+            .machineKind(new Kind("counter", factory));
     }
 
     private static OrderedLog createNamed(final LocalCluster cluster, final SynodClient client)
@@ -218,9 +227,10 @@ final class FailingServicesTest
     }
 
     @Test
-    void anEarlySnapshotThatFailsFailsDoctorUntilOneSucceeds()
+    void anEarlySnapshotThatFailsFailsDoctorAndReadinessUntilOneSucceeds() throws IOException
     {
-        try (LocalCluster cluster = start(1, sums(amount -> {})))
+        final String http = "127.0.0.1:" + LoopbackPorts.find(1)[0];
+        try (LocalCluster cluster = builder(1, sums(amount -> {})).option("http", http).start())
         {
             final SynodClient client = cluster.newClient();
             final List<Counter> counters = List.of(counterOf(client), counterOf(createNamed(cluster, client)));
@@ -228,10 +238,26 @@ final class FailingServicesTest
             awaitOutput(cluster, "doctor", "^1 ", "(?m)member 0 .*snapshots.*: Sum.sum is negative",
                 "log named: alarm.*Sum.sum is negative");
             assertTrue(cluster.node(0).metrics().contains("synod_alarm{kind=\"snapshot_unrestorable\"} 1"));
+            assertEquals(503, readiness(http));
 
             // The next snapshot is due when the log has ten times as many commands.
             IntStream.range(0, 9).forEach(i -> counters.forEach(counter -> counter.add(1)));
             awaitOutput(cluster, "doctor", "^0 ");
+            assertEquals(200, readiness(http));
+        }
+    }
+
+    private static int readiness(final String http) throws IOException
+    {
+        final HttpURLConnection probe =
+            (HttpURLConnection)URI.create("http://" + http + "/readyz").toURL().openConnection(Proxy.NO_PROXY);
+        try
+        {
+            return probe.getResponseCode();
+        }
+        finally
+        {
+            probe.disconnect();
         }
     }
 

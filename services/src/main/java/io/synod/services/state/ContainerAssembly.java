@@ -127,7 +127,8 @@ final class ContainerAssembly extends Assembly
         }
         if (kind.contentsOf(target).size() != count / places.size())
         {
-            throw new StateException("some of its keys are equal: do not change an object while it is a key");
+            throw new StateException("some of its keys are equal: in a migration, merge their entries with set(...); " +
+                "otherwise do not change an object while it is a key");
         }
     }
 

@@ -337,7 +337,7 @@ final class GraphWriter implements Input.Chunks
         if (name == null)
         {
             throw new StateException("it holds " + form.name() + "." + value + ", which is not in the active " +
-                "version: store it only if context.version() is new enough");
+                "version: store it only if context.version() is new enough. If a migration removes it, rename it");
         }
         out.code(Tag.CONSTANT);
         out.name(form.name());
