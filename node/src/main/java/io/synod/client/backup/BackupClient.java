@@ -111,7 +111,7 @@ public final class BackupClient implements AutoCloseable
     }
 
     /**
-     * Copies the log of a member.
+     * Copies the log of a member. After a failure, the member may keep sending until the next copy or {@link #close}.
      *
      * @param leastSlot the slot that the backup must reach; the member waits until that slot is decided.
      * @param into      an open writer; its contents are discarded first.
@@ -124,6 +124,11 @@ public final class BackupClient implements AutoCloseable
         final int from, final long leastSlot, final BackupWriter into, final BooleanSupplier isStopped)
         throws IOException
     {
+        // A request to the same member replaces the previous copy. It could overtake a disconnect, which would end it.
+        if (writer != null && memberId != from && connection.links().isUp(memberId))
+        {
+            connection.links().outbox(memberId).sendDisconnect();
+        }
         into.startAgain();
         writer = into;
         memberId = from;
@@ -151,10 +156,6 @@ public final class BackupClient implements AutoCloseable
             {
                 refusal = "accepts no more clients: raise its option maxConnections, or close some clients";
             }
-        }
-        if (connection.links().isUp(memberId))
-        {
-            connection.links().outbox(memberId).sendDisconnect();
         }
         if (failure != null)
         {
