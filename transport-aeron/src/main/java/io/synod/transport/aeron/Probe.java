@@ -42,7 +42,7 @@ public final class Probe
     /** The maximum length of an encrypted probe, with room for a client's longest possible name and access rights. */
     static final int MAX_SEALED_LENGTH = 3 * LENGTH;
     static final int MAGIC = ProbeHandler.MAGIC;
-    static final int QUERY = '?' << 24;
+    static final int QUERY = ProbeHandler.QUERY;
 
     private static final int REPLY = '!' << 24;
     private static final int MAX_NAME_LENGTH = 100;

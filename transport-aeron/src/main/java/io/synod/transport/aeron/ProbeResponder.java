@@ -64,20 +64,16 @@ public final class ProbeResponder implements ProbeHandler
     @Override
     public boolean take(final ByteBuffer datagram, final InetSocketAddress source, final DatagramChannel socket)
     {
-        // Aeron's buffer is little-endian, and its position is at the end of the datagram.
-        if (datagram.position() != Probe.LENGTH || datagram.get(0) != (byte)(Probe.MAGIC >>> 24) ||
-            datagram.get(4) != (byte)(Probe.QUERY >>> 24))
+        if (!ProbeHandler.isQuery(datagram))
         {
             return false;
         }
-        final ByteBuffer query = datagram.duplicate().flip();
-        final boolean isQuery = query.getInt(0) == Probe.MAGIC && query.getInt(Integer.BYTES) == Probe.QUERY;
-        final ByteBuffer reply = isQuery ? replyTo(query) : null;
+        final ByteBuffer reply = replyTo(datagram.duplicate().flip());
         if (reply != null)
         {
             RouteSockets.send(reply, source, socket);
         }
-        return isQuery;
+        return true;
     }
 
     @Override

@@ -11,8 +11,20 @@ public interface ProbeHandler
     /** The first four bytes of an unencrypted probe, in big-endian order. */
     int MAGIC = 0x53594E4F;
 
+    /** The next four bytes of a query. */
+    int QUERY = '?' << 24;
+
     /** The length of an unencrypted probe. */
     int LENGTH = 512;
+
+    /** Whether a datagram that ends at the buffer's position is an unencrypted query. */
+    static boolean isQuery(final ByteBuffer datagram)
+    {
+        // Aeron's buffer is little-endian, and a duplicate is big-endian.
+        return datagram.position() == LENGTH && datagram.get(0) == (byte)(MAGIC >>> 24) &&
+            datagram.get(Integer.BYTES) == (byte)(QUERY >>> 24) &&
+            datagram.duplicate().getLong(0) == ((long)MAGIC << Integer.SIZE | QUERY);
+    }
 
     /** Requires probes to be encrypted from now on. Unencrypted probes get no reply. */
     void openWith(SealedSockets sealed);

@@ -97,6 +97,12 @@ public final class SealedSockets
     /** Verifies and decrypts a datagram in place. Returns its session, or null if it has nothing for Aeron. */
     public Session open(final ByteBuffer datagram, final InetSocketAddress from, final DatagramChannel socket)
     {
+        if (ProbeHandler.isQuery(datagram) && !sessions.keys().isOpen())
+        {
+            // This is no sign of wrong credentials: a client that has the right ones also probes a slow member without
+            // them, to find out whether the cluster has none.
+            return null;
+        }
         return sessions.open(
             datagram, from, (own, to) -> RouteSockets.send(own, to, socket), plain -> replyTo(plain, from, socket),
             System.nanoTime());
