@@ -452,8 +452,6 @@ final class ReplicaState
         metrics.set(Metric.REFUSED_CLIENTS, service.refusedClients());
         metrics.set(Metric.HELD_CLIENTS, service.throttledClients());
         metrics.set(Metric.REFUSED_FRAMES, peerAdapter.refused() + requestAdapter.refused());
-        metrics.set(Metric.REFUSED_DATAGRAMS, links.refusedDatagrams());
-        metrics.set(Metric.LATE_DATAGRAMS, links.lateDatagrams());
         logReport.publish();
         // Publish this last: threads that see the new value may read the journal up to it.
         metrics.set(Metric.DECIDED_THROUGH, replica.decidedThrough());

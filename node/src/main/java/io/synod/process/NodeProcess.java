@@ -170,6 +170,11 @@ public final class NodeProcess implements AutoCloseable
                 new KeyFileReport(driver::keyFile, member.metrics(), event -> log.write(Level.INFO, event));
             keyFile.run();
             observer.onTick(keyFile);
+            observer.onTick(() ->
+            {
+                member.metrics().set(Metric.REFUSED_DATAGRAMS, streams.ingress().refusedDatagrams());
+                member.metrics().set(Metric.LATE_DATAGRAMS, streams.ingress().lateDatagrams());
+            });
         }
         driver.probes().reply(() -> new Probe.Reply(
             memberId, config.clusterName(), duty.membersNotMet(), member.metrics().alarms().worst()));

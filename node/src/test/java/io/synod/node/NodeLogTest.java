@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import io.synod.Appender;
 import io.synod.StateMachineFault;
 import io.synod.journal.Durability;
+import io.synod.transport.aeron.MemberAddress;
 import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.aeron.Probe;
 import io.synod.transport.client.Alarm;
@@ -219,8 +220,12 @@ final class NodeLogTest
         final NodeConfig open = config(0, members, directory);
         try (SynodNode node = Nodes.start(open.withTransport(open.transport().withKeys(file.toString()))))
         {
-            assertEquals(Probe.Reach.SILENT,
-                Probe.ask(MemberAddresses.parse(members).address(0), Keys.create(), Probe.NOBODY, 200).reach());
+            final MemberAddress address = MemberAddresses.parse(members).address(0);
+            // Clients with the right keys send such probes to a member that is slow.
+            assertEquals(Probe.Reach.SILENT, Probe.ask(address, Probe.NOBODY, 500).reach());
+            assertEquals(List.of(), lines.all.stream().filter(line -> line.contains("rejects datagrams")).toList());
+
+            assertEquals(Probe.Reach.SILENT, Probe.ask(address, Keys.create(), Probe.NOBODY, 200).reach());
             TestCluster.await("told", () -> lines.all.stream().anyMatch(line -> line.matches(
                 "WARNING member 0: rejects datagrams, \\d so far, the last one from 127.0.0.1:\\d+: .*")));
             assertNull(node.fault());

@@ -176,17 +176,6 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
         return config.keys().isEmpty() ? "" : ingress.sender().name();
     }
 
-    /** The number of datagrams that failed authentication or were replayed. */
-    public long refusedDatagrams()
-    {
-        return ingress.refusedDatagrams();
-    }
-
-    public long lateDatagrams()
-    {
-        return ingress.lateDatagrams();
-    }
-
     @Override
     public ReplyOutbox open(
         final long connectionId, final int repliesStreamId, final int commandsStreamId, final String channel)
