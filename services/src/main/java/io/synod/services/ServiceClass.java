@@ -74,6 +74,7 @@ final class ServiceClass
         service.methods.values().forEach(method -> addDetails(method, scan));
         classes = scan.classes();
         scan.add(Schema.FORMAT, "2");
+        scan.add(Schema.SHAPES, "");
         if (!isManual)
         {
             scan.add(Schema.DEFAULT_LIMIT, "");

@@ -33,6 +33,9 @@ public record Schema(SortedMap<String, String> elements)
     /** The state has a limit even without {@code withHeapLimit}. Release 1.0.0 does not know this element. */
     public static final String DEFAULT_LIMIT = SINCE_FORMAT_2 + "defaultHeapLimit";
 
+    /** The version keeps each class as its shape says. Release 1.0.0 does not know this element. */
+    public static final String SHAPES = SINCE_FORMAT_2 + "shapes";
+
     static final String OBJECT = "object";
     static final String ENUM = "enum";
     static final String SEALED = "sealed interface";
@@ -73,7 +76,7 @@ public record Schema(SortedMap<String, String> elements)
     /** Returns the schema that release 1.0.0 derives from the same classes. */
     public Schema inRelease100()
     {
-        return without(DEFAULT_LIMIT::equals);
+        return without(element -> element.equals(DEFAULT_LIMIT) || element.equals(SHAPES));
     }
 
     public Schema without(final Predicate<String> isOmitted)
