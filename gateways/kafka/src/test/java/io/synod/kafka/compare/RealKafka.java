@@ -53,6 +53,12 @@ final class RealKafka implements AutoCloseable
             "log.retention.check.interval.ms", "500",
             "log.cleaner.backoff.ms", "500",
             "log.cleaner.dedupe.buffer.size", "4194304"));
+        server = start(directory, options);
+    }
+
+    /** Formats the broker's storage, and starts it. */
+    static KafkaRaftServer start(final Path directory, final Properties options) throws IOException
+    {
         final Path file = directory.resolve("server.properties");
         try (Writer writer = Files.newBufferedWriter(file))
         {
@@ -62,8 +68,9 @@ final class RealKafka implements AutoCloseable
             {"format", "--ignore-formatted", "-t", "c3lub2QtdGVzdHMta2Fma2E", "-c", file.toString()};
         assertEquals(0, StorageTool.execute(
             format, new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8)));
-        server = new KafkaRaftServer(KafkaConfig.fromProps(options, false), Time.SYSTEM);
+        final KafkaRaftServer server = new KafkaRaftServer(KafkaConfig.fromProps(options, false), Time.SYSTEM);
         server.startup();
+        return server;
     }
 
     int port()
