@@ -156,7 +156,7 @@ groups:
           todo: "run 'synod doctor'. Start their members, or run 'synod log recover NAME' if a majority is lost for good"
           runbook: docs/operating/troubleshooting.md#named-logs-and-topics
       - alert: SynodReplicasFailed
-        expr: synod_named_problems{kind=~"stopped|stuck|diverged|alarm"} > 0
+        expr: synod_named_problems{kind=~"stopped|stuck|diverged|alarm|migration_fails"} > 0
         for: 2m
         labels: {severity: critical}
         annotations:

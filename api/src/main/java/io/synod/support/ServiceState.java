@@ -20,4 +20,21 @@ public interface ServiceState
      * @param onProgress runs often. What it throws ends the call.
      */
     long hash(Runnable onProgress);
+
+    /** The newest version whose state an activation must migrate; 0 if there is none. It is constant. */
+    default int replacedVersion()
+    {
+        return 0;
+    }
+
+    /**
+     * Activates the newest version on a copy of the state, and discards the copy.
+     *
+     * @param timeNs the replicated time.
+     * @return why that has failed; null if it has not.
+     */
+    default String tryMigration(final long timeNs)
+    {
+        return null;
+    }
 }

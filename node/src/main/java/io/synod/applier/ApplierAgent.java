@@ -215,7 +215,18 @@ public final class ApplierAgent implements Agent
         final int compared = comparison.work(nowNs, decided, !mailbox.snapshots().isBlocked());
         outbox.wakeReplica();
         mailbox.tables().work(machine, calls, nowNs);
-        return applied + asked + (isChanged ? 1 : 0) + received + compared;
+        return applied + asked + (isChanged ? 1 : 0) + received + compared + tryMigrations();
+    }
+
+    private int tryMigrations()
+    {
+        int tried = 0;
+        for (final MigrationTrial migration : mailbox.health().migrations)
+        {
+            // While a snapshot is being written, another thread uses the state.
+            tried += mailbox.snapshots().isBlocked() ? 0 : migration.runIfWanted(applier, clock, mailbox);
+        }
+        return tried;
     }
 
     private int apply(final long decided, final int entryLimit)

@@ -105,6 +105,8 @@ public final class ApplierMailbox
     void versions(final List<VersionedPart> parts)
     {
         versions = parts;
+        health.migrations = parts.stream().filter(VersionedPart::isMigrationPending)
+            .map(part -> new MigrationTrial(part, applier::wake)).toArray(MigrationTrial[]::new);
     }
 
     /** The state machines whose code has a version above 0. Set when the applier is created. */

@@ -30,6 +30,9 @@ public final class MachineHealth
     volatile Divergence divergence;
     /** Null until the applier exists. */
     volatile StateHashes hashes;
+
+    /** One for each service whose code has a migration. Set when the applier is created. */
+    volatile MigrationTrial[] migrations = {};
     /** Set shortly before the member stops because a majority has another state. */
     volatile boolean isOutvoted;
     /** The query that is running; the nonce is 0 if none is. Other threads see these through {@link #calls}. */
@@ -105,6 +108,20 @@ public final class MachineHealth
     public Divergence divergence()
     {
         return divergence;
+    }
+
+    /** Why a pending version cannot be activated, according to its trial migration; null if no trial has failed. */
+    public String migrationFailure()
+    {
+        for (final MigrationTrial migration : migrations)
+        {
+            final String failure = migration.failure();
+            if (failure != null)
+            {
+                return failure;
+            }
+        }
+        return null;
     }
 
     /** While this state machine is stuck, whether another member's is running. */

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.applier;
 
+import java.util.function.Predicate;
+
 import org.agrona.collections.LongLongConsumer;
 
 import io.synod.machine.StateHashes;
@@ -103,8 +105,19 @@ final class MachineWatch
             final int members = MemberSet.size(health.members);
             hashes.mayPause(hasCaughtUp && (isFollowing || members == 1 || members == 2));
             isPaused = isHashing || isPaused && Math.max(goalNs, lastGoalNs) > 0 ||
-                mailbox.snapshots().isBlocked() && mailbox.snapshots().services().isAnyLarge();
+                (mailbox.snapshots().isBlocked() || isTrying(MigrationTrial::isRunning)) &&
+                mailbox.snapshots().services().isAnyLarge();
         }
+    }
+
+    private boolean isTrying(final Predicate<MigrationTrial> test)
+    {
+        boolean isTrying = false;
+        for (final MigrationTrial migration : health.migrations)
+        {
+            isTrying |= test.test(migration);
+        }
+        return isTrying;
     }
 
     /** {@code waitsForClient} is true if the applier is held up by a client that does not read its replies. */
@@ -131,7 +144,9 @@ final class MachineWatch
         }
         final int successor = successor();
         health.hasReadyPeer = successor != MemberSet.NOBODY;
-        if (replica.role() != Role.LEADER || successor == MemberSet.NOBODY || nowNs - triedNs < RETRY_NS)
+        // A successor would only repeat the last trial migration, and hand over in turn.
+        if (replica.role() != Role.LEADER || successor == MemberSet.NOBODY || nowNs - triedNs < RETRY_NS ||
+            isTrying(migration -> migration.isRunning() && migration.isHolding()))
         {
             return 0;
         }

@@ -46,7 +46,13 @@ public class VersionReplies implements VersionInbox
     {
         // Under back pressure the answer is dropped, and the leader asks again.
         channel.sendVersionReport(from, poll, parts.stream().filter(part -> part.key() == poll.key()).findAny()
-            .map(part -> reportOf(part, from)).orElse(UNVERSIONED));
+            .filter(this::checkMayReport).map(part -> reportOf(part, from)).orElse(UNVERSIONED));
+    }
+
+    /** Whether this member is ready for the activation. Otherwise it answers as if it had no new code. */
+    boolean checkMayReport(final VersionedPart part)
+    {
+        return true;
     }
 
     /** The peer schema of a member that has sent a poll or an answer. */

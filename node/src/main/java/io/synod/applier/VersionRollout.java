@@ -42,6 +42,7 @@ public final class VersionRollout extends VersionReplies
     private final IntUnaryOperator schemaVersions;
     private final IntPredicate requireLevel;
     private final VersionTally[] tallies;
+    private final MigrationGate migrations;
 
     private long ballot = Ballot.NONE;
     private long electedNs;
@@ -76,6 +77,7 @@ public final class VersionRollout extends VersionReplies
         this.requireLevel = requireLevel;
         view = replica.view();
         tallies = mailbox.versions().stream().map(VersionTally::new).toArray(VersionTally[]::new);
+        migrations = new MigrationGate(mailbox, replica);
     }
 
     /** Lets this leader activate versions for a moment, even if members have {@code machineVersions=manual}. */
@@ -92,6 +94,10 @@ public final class VersionRollout extends VersionReplies
             return false;
         }
         followBallot();
+        if (migrations.isHolding())
+        {
+            return true;
+        }
         boolean holds = false;
         for (final VersionTally tally : tallies)
         {
@@ -127,6 +133,7 @@ public final class VersionRollout extends VersionReplies
             for (final VersionTally tally : tallies)
             {
                 tally.beginBallot();
+                migrations.release(tally.part);
             }
         }
     }
@@ -155,6 +162,7 @@ public final class VersionRollout extends VersionReplies
     int work(final long nowNs)
     {
         workedNs = nowNs;
+        migrations.work(nowNs);
         isWindowFull = false;
         if (!isAnyPending() || replica.role() != Role.LEADER)
         {
@@ -183,7 +191,7 @@ public final class VersionRollout extends VersionReplies
             if (isDue(tally))
             {
                 workCount += isNewRound || isRepeatDue && isUrgent(tally) ? ask(tally) : 0;
-                workCount += mayActivate(tally) ? propose(tally) : 0;
+                workCount += mayActivate(tally) && migrations.checkMayPropose(tally.part, nowNs) ? propose(tally) : 0;
             }
         }
         return workCount;
@@ -228,6 +236,12 @@ public final class VersionRollout extends VersionReplies
             }
         }
         return sent;
+    }
+
+    @Override
+    boolean checkMayReport(final VersionedPart part)
+    {
+        return migrations.checkHasPassed(part, workedNs);
     }
 
     @Override
@@ -292,11 +306,20 @@ public final class VersionRollout extends VersionReplies
         final long result = replica.activateVersion(tally.part.activation(level));
         isWindowFull |= result == Proposal.WINDOW_FULL;
         tally.isProposed = result > 0;
+        if (tally.isProposed)
+        {
+            migrations.release(tally.part);
+        }
         return tally.isProposed ? 1 : 0;
     }
 
     /** See {@link Replica#restNs}. */
     long restNs()
+    {
+        return Math.min(migrations.restNs(), pollsRestNs());
+    }
+
+    private long pollsRestNs()
     {
         if (!isAnyPending() || replica.role() != Role.LEADER)
         {

@@ -215,6 +215,8 @@ public final class NamedLogsView
                     AlarmKind.STATES_DIFFER.remedy());
                 case DAMAGED ->
                     new Wording("damaged data", AlarmKind.DAMAGED_DATA.meaning(), AlarmKind.DAMAGED_DATA.remedy());
+                case MIGRATION_FAILS -> new Wording(
+                    "migration fails", AlarmKind.MIGRATION_FAILS.meaning(), AlarmKind.MIGRATION_FAILS.remedy());
                 case ALARM, READER_STOPPED, UNKNOWN_LAG, LAG -> new Wording("alarm",
                     "the log rejects or delays some commands, or is not being truncated or compacted",
                     "remove the cause; the log resumes automatically. To free disk space, lower the retention of the " +

@@ -17,7 +17,10 @@ import java.util.stream.Stream;
 import io.synod.StateTable;
 import io.synod.annotation.Internal;
 import io.synod.protocol.MemberSet;
+import io.synod.transport.client.Alarm;
+import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.MachineVersion;
+import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.VersionDetails;
 
 /** Compares the versions of the state machines that the members of one log report. */
@@ -30,6 +33,8 @@ public final class VersionDiagnosis
     private final Map<String, Map<Integer, MachineVersion>> byMachine = new TreeMap<>();
     private final Map<Integer, Map<MachineVersion, VersionDetails>> details = new TreeMap<>();
     private final Set<String> pendingLogs = new TreeSet<>();
+    /** Why a trial migration has failed, by member. */
+    private final Map<Integer, String> failedTrials = new TreeMap<>();
     private long answering;
     private long members;
 
@@ -46,8 +51,23 @@ public final class VersionDiagnosis
                 answering = MemberSet.with(answering, id);
                 answer.status().versions.forEach(version -> add(id, version));
                 details.put(id, answer.status().versionDetails());
+                failedTrialOf(answer.status()).ifPresent(cause -> failedTrials.put(id, cause));
             }
         }
+    }
+
+    /** Why a member's trial migration has failed; empty if none has. */
+    public static Optional<String> failedTrialOf(final MemberStatus status)
+    {
+        return status.alarms.stream().filter(alarm -> alarm.kind() == AlarmKind.MIGRATION_FAILS).map(Alarm::cause)
+            .findFirst();
+    }
+
+    /** Describes the first failed trial migration; empty if none has failed. */
+    public Optional<String> failedTrial()
+    {
+        return failedTrials.entrySet().stream().findFirst()
+            .map(trial -> "a trial migration has failed on member " + trial.getKey() + ", for " + trial.getValue());
     }
 
     private void add(final int memberId, final MachineVersion version)
@@ -209,6 +229,11 @@ public final class VersionDiagnosis
     }
 
     private String awaited(final String machine)
+    {
+        return failedTrial().orElseGet(() -> awaitedWithoutFailure(machine));
+    }
+
+    private String awaitedWithoutFailure(final String machine)
     {
         if (!obstacles(machine).isEmpty())
         {

@@ -55,6 +55,10 @@ public final class LogSurvey implements Runnable
         EnumSet.of(AlarmKind.DISK_FULL, AlarmKind.DIRECTORY_GONE, AlarmKind.STATE_FULL,
         AlarmKind.SNAPSHOT_UNRESTORABLE);
 
+    /** The alarms that have a separate kind of note, and do not stop a log. */
+    private static final Map<AlarmKind, LogNote.Kind> NOTED = Map.of(
+        AlarmKind.DAMAGED_DATA, LogNote.Kind.DAMAGED, AlarmKind.MIGRATION_FAILS, LogNote.Kind.MIGRATION_FAILS);
+
     /** A log in the catalog. {@code isMissing} means that this node should join the log, but has no replica of it. */
     public record Listed(String name, boolean isSettled, boolean isMissing)
     {
@@ -162,8 +166,8 @@ public final class LogSurvey implements Runnable
         leaderlessSinceNs = leaderless;
         checkLags(running, notes, nowNs);
         running.forEach(log -> log.metrics().alarms().now().stream()
-            .filter(alarm -> alarm.kind() == AlarmKind.DAMAGED_DATA)
-            .forEach(alarm -> notes.add(new LogNote(LogNote.Kind.DAMAGED, log.plan().name(), alarm.cause(), 0))));
+            .filter(alarm -> NOTED.containsKey(alarm.kind()))
+            .forEach(alarm -> notes.add(new LogNote(NOTED.get(alarm.kind()), log.plan().name(), alarm.cause(), 0))));
         if (manager.threads().appliers.isExhausted())
         {
             notes.add(new LogNote(LogNote.Kind.ALARM, ALL_LOGS, "all " + ApplierThreads.MAX_THREADS +

@@ -68,8 +68,8 @@ public final class MachineVersions
         catch (final Throwable ex)
         {
             throw new StateMachineFault(sequence, "this code fails where the log activates version " + version +
-                " of " + part + ", after command " + sequence + ". Correct it, and restart the member. It threw " + ex,
-                ex);
+                " of " + part + ", after command " + sequence + ". That version cannot be rolled back: " +
+                "correct its code, keep its number, and restart the member. It threw " + ex, ex);
         }
     }
 

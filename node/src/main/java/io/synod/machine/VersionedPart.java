@@ -12,6 +12,8 @@ import io.synod.Versioned;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.VersionDescriptor;
 import io.synod.support.ServiceBuild;
+import io.synod.support.ServiceState;
+import io.synod.transport.client.MachineMethod;
 
 /** One state machine of a log, with the version that its code supports and the active one. Any thread may read it. */
 public final class VersionedPart
@@ -35,6 +37,7 @@ public final class VersionedPart
 
     /** Null unless the state machine is a service. */
     private final ServiceBuild build;
+    private final ServiceState state;
     private volatile int active;
     private volatile int stored;
 
@@ -50,6 +53,7 @@ public final class VersionedPart
         }
         final byte[] schema = supported == 0 ? new byte[0] : code.schema().clone();
         build = supported == 0 ? null : code.serviceBuild();
+        state = supported == 0 ? null : code.serviceState();
         final List<byte[]> schemas = build == null ?
             List.of(schema, schema, schema) : List.of(build.baseSchema(), build.schemaOf100(), schema);
         activations = supported == 0 ? List.of() :
@@ -140,6 +144,21 @@ public final class VersionedPart
     public boolean isPending()
     {
         return supported > active;
+    }
+
+    /** Whether the activation of the supported version would migrate a service's state, if it has one. */
+    public boolean isMigrationPending()
+    {
+        return isPending() && state != null && state.replacedVersion() >= Math.max(1, active);
+    }
+
+    /** See {@link ServiceState#tryMigration}. Only for the thread that uses the state machine, between two entries. */
+    public String tryMigration(final Applier applier)
+    {
+        applier.calls().enter(MachineMethod.ON_UPGRADE);
+        final String failure = isMigrationPending() ? state.tryMigration(applier.timeNs()) : null;
+        applier.calls().exit();
+        return failure;
     }
 
     /** Returns the body of the entry that activates the supported version. */

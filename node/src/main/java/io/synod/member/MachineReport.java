@@ -37,13 +37,14 @@ public final class MachineReport
         this.reports = reports;
     }
 
-    /** Raises or clears the alarms about the state and its snapshots. */
+    /** Raises or clears the alarms about the state, its snapshots and its migration. */
     public void checkState()
     {
         final Divergence divergence = health.divergence();
         alarms.set(AlarmKind.STATES_DIFFER, divergence == null ? null : divergence.describe());
         final String failure = member.snapshots.mailbox.failure;
         alarms.set(AlarmKind.SNAPSHOT_UNRESTORABLE, failure == null ? null : "snapshot failed: " + failure);
+        alarms.set(AlarmKind.MIGRATION_FAILS, health.migrationFailure());
     }
 
     /**

@@ -8,6 +8,7 @@ import java.util.Optional;
 import io.synod.SynodException;
 import io.synod.diagnosis.VersionDiagnosis;
 import io.synod.failure.Reason;
+import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.MachineVersion;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.RequestOutbox;
@@ -17,6 +18,9 @@ final class PendingActivation
 {
     /** How long to wait for the statuses that explain a failure. */
     private static final long EXPLAIN_NS = 1_000_000_000L;
+
+    /** How long a failed trial migration may be outdated, because the request makes the members try again. */
+    private static final long RETRIAL_NS = 3_000_000_000L;
 
     private PendingActivation()
     {
@@ -38,10 +42,20 @@ final class PendingActivation
             return List.of();
         }
         final MemberStatus leader = calls.askLeader(RequestOutbox::sendActivateVersions, MemberStatus.class,
-            status -> activated(status, pending).size() == pending.size(), timeoutNs - (System.nanoTime() - startNs));
-        if (leader == null)
+            status -> activated(status, pending).size() == pending.size() ||
+                VersionDiagnosis.failedTrialOf(status).isPresent() && System.nanoTime() - startNs > RETRIAL_NS,
+            timeoutNs - (System.nanoTime() - startNs));
+        if (leader == null || activated(leader, pending).size() < pending.size())
         {
-            refuseIfBlocked(new VersionDiagnosis(calls.askPresent(EXPLAIN_NS)));
+            final VersionDiagnosis after = new VersionDiagnosis(calls.askPresent(EXPLAIN_NS));
+            refuseIfBlocked(after);
+            final Optional<String> failure =
+                after.failedTrial().or(() -> Optional.ofNullable(leader).flatMap(VersionDiagnosis::failedTrialOf));
+            if (failure.isPresent())
+            {
+                throw new SynodException(Reason.REJECTED, failure.get() + ". The active version keeps running: " +
+                    AlarmKind.MIGRATION_FAILS.remedy());
+            }
             throw new SynodException(Reason.TIMED_OUT, "the activation was not confirmed in time, and may still " +
                 "happen: the log has no leader, or its leader does not reach all members. Run 'synod doctor'");
         }

@@ -31,12 +31,45 @@ final class LiveState
 
     LiveState(final ServiceCode code, final ReplicatedContext context, final Failures failures)
     {
+        this(code, code, code.instance(), context, failures);
+        context.encoding = code.encodingOf(0, null);
+    }
+
+    private LiveState(
+        final ServiceCode newest,
+        final ServiceCode running,
+        final Object instance,
+        final ReplicatedContext context,
+        final Failures failures)
+    {
+        this.newest = newest;
+        this.running = running;
+        this.instance = instance;
         this.context = context;
         this.failures = failures;
-        newest = code;
-        running = code;
-        instance = code.instance();
-        context.encoding = code.encodingOf(0, null);
+    }
+
+    /**
+     * Returns a state that a trial may upgrade. It has a copy of the fields, because a migration's functions can reach
+     * arrays and other mutable values, and may hand them to {@code onUpgrade}.
+     */
+    LiveState forTrial(final ServiceCode code, final ReplicatedContext other) throws IOException
+    {
+        final ServiceCode active = code.codeOf(context.version);
+        Object copy = instance;
+        try
+        {
+            copy = isManual() ? instance : loaded(context.encoding.state.copy(instance, active::instance, true));
+        }
+        catch (final IOException unstorable)
+        {
+            // The migration may be the cure. It only reads the instance, unlike an onUpgrade that precedes it.
+            if (active.version > context.version)
+            {
+                throw unstorable;
+            }
+        }
+        return new LiveState(code, active, copy, other, new Failures());
     }
 
     Object instance()
@@ -126,13 +159,23 @@ final class LiveState
         }
     }
 
-    /** Moves the state and the timers to the classes of a version, if it has new ones. */
-    void upgrade(final int version) throws IOException
+    /** Migrates to the classes of a version if it has new ones, and calls {@link ServiceCallbacks#onUpgrade}. */
+    void upgrade(final int version, final long timeNs) throws IOException
     {
-        if (version <= running.version)
+        if (version > running.version)
         {
-            return;
+            migrate(version);
         }
+        if (instance instanceof ServiceCallbacks<?> callbacks)
+        {
+            context.enter(ReplicatedContext.Phase.CHANGING, timeNs);
+            callbacks.onUpgrade(version);
+            context.exit();
+        }
+    }
+
+    private void migrate(final int version) throws IOException
+    {
         final Encoding old = context.encoding;
         running = newest.codeOf(version);
         context.encoding = nextEncoding();

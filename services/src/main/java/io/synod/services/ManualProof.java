@@ -61,6 +61,12 @@ final class ManualProof
         return runtime.maxMemory() - runtime.totalMemory() + runtime.freeMemory();
     }
 
+    /** Creates second instances; null if those could do harm. */
+    Function<ServiceContext, Object> instances()
+    {
+        return instances;
+    }
+
     /** Empty if the snapshots are verified. */
     String note()
     {

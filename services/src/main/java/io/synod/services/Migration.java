@@ -24,7 +24,8 @@ import io.synod.services.state.StateTypes;
  * }</pre>
  * A name is the simple name of a type ({@code Account}), a field or constant of a type ({@code Account.fax}), or a
  * field of the service's class ({@code accounts}). A field that keeps its name needs no rule, even if its numbers
- * become wider or it gets another class of collection. Functions must be deterministic.
+ * become wider or it gets another class of collection. Functions must be deterministic, and have no side effects:
+ * members also run them in trials.
  */
 public final class Migration
 {
@@ -74,7 +75,7 @@ public final class Migration
 
     /**
      * Drops a field with its data. For an enum constant or a subtype, it declares that the state no longer holds one.
-     * If the state does, the activation fails.
+     * While the state does, the version is not activated.
      *
      * @return this.
      */

@@ -55,6 +55,7 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     private final ServiceCode code;
     private final LiveState state;
     private final ServiceHeap heap = new ServiceHeap(context.brake);
+    private final MigrationRehearsal rehearsal;
     private final WholeState whole;
     private boolean isStarted;
     private long activatedNs;
@@ -65,7 +66,8 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
         state = new LiveState(code, context, failures);
         stamps = new CallerStamps(code.type.schema, context::isFormat1);
         rights = new ServiceRights(stamps, heap);
-        whole = new WholeState(state, context, failures, heap);
+        rehearsal = new MigrationRehearsal(code, state, context);
+        whole = new WholeState(state, context, failures, heap, rehearsal);
     }
 
     /**
@@ -140,7 +142,8 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
 
     /**
      * Lets this version remove or change anything. The previous code runs until this version is activated, and its
-     * state and timers are then migrated. Call {@link #withVersion} first.
+     * state and timers are then migrated. The members first try that on a copy, and do not activate this version while
+     * it fails. Call {@link #withVersion} first.
      *
      * @param previous a service with a lower version, usually {@linkplain #fromJar from its jar}. Only its classes, its
      *                 factory, its versions and what it replaces are used.
@@ -425,15 +428,12 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     {
         try
         {
-            state.upgrade(version);
+            state.upgrade(version, activatedNs);
         }
         catch (final IOException ex)
         {
             throw new UncheckedIOException("the migration to version " + version + " fails: " + ex.getMessage(), ex);
         }
-        context.enter(ReplicatedContext.Phase.CHANGING, activatedNs);
-        callbacks().onUpgrade(version);
-        context.exit();
     }
 
     @Override
@@ -485,6 +485,6 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
             List.of(Stream.of(context.timers.all().size(), context.presences.count(), context.events.count(),
                 failures.count(), failures.last(), context.outcomes.count(), whole.size())
                 .map(String::valueOf).toList()),
-            state.proofNote()), runner.counts.table(name));
+            (state.proofNote() + " " + rehearsal.note()).strip()), runner.counts.table(name));
     }
 }

@@ -3,6 +3,7 @@ package io.synod.services;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -131,12 +132,42 @@ final class ServiceCode
 
     private ServiceCode in(final ServiceContext other)
     {
-        final ServiceCode copy = new ServiceCode(type.service.type, factory, other);
+        return copy(factory, other, previous == null ? null : previous.in(other));
+    }
+
+    private ServiceCode copy(
+        final Function<ServiceContext, ?> instances, final ServiceContext other, final ServiceCode replaced)
+    {
+        final ServiceCode copy = new ServiceCode(type.service.type, instances, other);
         copy.version = version;
         copy.oldestVersion = oldestVersion;
         copy.migration = migration;
-        copy.previous = previous == null ? null : previous.in(other);
+        copy.previous = replaced;
         return copy;
+    }
+
+    /** Returns code for a trial, which shares no instance with this code but the {@link ManualState} that runs. */
+    @SuppressWarnings("ReferenceEquality")
+    ServiceCode copyAfter(final int active, final ServiceContext other)
+    {
+        if (codeOf(active) == this)
+        {
+            return manualProof == null ? copy(factory, other, null) : this;
+        }
+        return copy(manualProof == null ? factory : manualProof.instances(), other, previous.copyAfter(active, other));
+    }
+
+    /** Why {@link #copyAfter} must not be called; empty if it may. */
+    @SuppressWarnings("ReferenceEquality")
+    Optional<String> obstacleToCopyAfter(final int active)
+    {
+        if (codeOf(active) == this)
+        {
+            return Optional.empty();
+        }
+        return manualProof != null && manualProof.instances() == null ?
+            Optional.of("a second instance of " + first.getClass().getName() + " could do harm") :
+            previous.obstacleToCopyAfter(active);
     }
 
     /** What the log stores with the activation of this code. */

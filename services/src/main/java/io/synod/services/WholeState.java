@@ -29,6 +29,7 @@ final class WholeState implements ServiceState
     private final ReplicatedContext context;
     private final Failures failures;
     private final ServiceHeap heap;
+    private final MigrationRehearsal rehearsal;
     /** The estimate of the last complete hash; 0 if there was none. */
     private long heapBytes;
     /** The length of the commands since then, and the time of the first. */
@@ -38,8 +39,14 @@ final class WholeState implements ServiceState
     /** Whether this member has found the state large, possibly before the digest has. */
     private volatile boolean hasGrownLarge;
 
-    WholeState(final LiveState state, final ReplicatedContext context, final Failures failures, final ServiceHeap heap)
+    WholeState(
+        final LiveState state,
+        final ReplicatedContext context,
+        final Failures failures,
+        final ServiceHeap heap,
+        final MigrationRehearsal rehearsal)
     {
+        this.rehearsal = rehearsal;
         this.state = state;
         this.context = context;
         this.failures = failures;
@@ -167,5 +174,17 @@ final class WholeState implements ServiceState
         LOG.log(System.Logger.Level.DEBUG, () -> "hashed a state of about " + heapBytes + " bytes of heap in " +
             TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs) + " ms");
         return isWhole ? hash.value() : 0;
+    }
+
+    @Override
+    public int replacedVersion()
+    {
+        return rehearsal.replacedVersion();
+    }
+
+    @Override
+    public String tryMigration(final long timeNs)
+    {
+        return rehearsal.run(timeNs);
     }
 }

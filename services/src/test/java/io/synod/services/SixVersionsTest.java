@@ -172,7 +172,7 @@ class SixVersionsTest
     /** Only the last version waits for the snapshots that members take automatically, because those take longer. */
     private void awaitUnneeded(final SynodClient log, final int version) throws Exception
     {
-        final String line = ServicePagesTest.blocks(PAGE, "text").get(0).strip().replace(" " + LAST, " " + version);
+        final String line = ServicePagesTest.blocks(PAGE, "text").get(1).strip().replace(" " + LAST, " " + version);
         await(() ->
         {
             final String status = new VersionDiagnosis(log.admin().status(PATIENCE)).lines().toString();

@@ -12,6 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -19,6 +21,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -42,6 +45,7 @@ import io.synod.failure.Reason;
 import io.synod.node.SynodClient;
 import io.synod.services.Command;
 import io.synod.services.ManualState;
+import io.synod.services.Migration;
 import io.synod.services.Query;
 import io.synod.services.Service;
 import io.synod.services.ServiceClient;
@@ -244,6 +248,66 @@ final class FailingServicesTest
             IntStream.range(0, 9).forEach(i -> counters.forEach(counter -> counter.add(1)));
             awaitOutput(cluster, "doctor", "^0 ");
             assertEquals(200, readiness(http));
+        }
+    }
+
+    public interface Names
+    {
+        @Command
+        int toggle(String name);
+    }
+
+    private static final class ExactNames implements Names
+    {
+        private final Set<String> names = new TreeSet<>();
+
+        @Override
+        public int toggle(final String name)
+        {
+            return names.add(name) || names.remove(name) ? names.size() : 0;
+        }
+    }
+
+    private static final class FoldedNames implements Names
+    {
+        private final Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+
+        @Override
+        public int toggle(final String name)
+        {
+            return names.add(name) || names.remove(name) ? -names.size() : 0;
+        }
+    }
+
+    @Test
+    void aMigrationThatFailsIsNotActivatedUntilTheDataIsCorrected()
+    {
+        final AtomicBoolean isDeployed = new AtomicBoolean();
+        final Supplier<ReplicatedStateMachine> code = () -> !isDeployed.get() ?
+            Service.of(Names.class, ExactNames::new) : Service.of(Names.class, FoldedNames::new).withVersion(2)
+            .replacing(Service.of(Names.class, ExactNames::new), new Migration());
+        try (LocalCluster cluster = start(3, code))
+        {
+            final SynodClient client = cluster.newClient();
+            final List<Names> logs = Stream.of(client, createNamed(cluster, client))
+                .map(log -> ServiceClient.of(Names.class, log).withTimeout(PATIENCE).blocking()).toList();
+            logs.forEach(names -> assertEquals(3, names.toggle("ann") + names.toggle("Ann")));
+            isDeployed.set(true);
+
+            cluster.restart(2);
+            awaitOutput(cluster, "doctor", "^1 ", "member 2 cannot migrate.*names.*keys are equal",
+                "log named: migration fails.*keys are equal", "can still be rolled back");
+            cluster.restart(1);
+            cluster.restart(0);
+            awaitOutput(cluster, "activate --timeout 30s", "^1 .*a trial migration has failed.*keys are equal");
+            awaitOutput(cluster, "log describe named", "not active yet: a trial migration has failed");
+            logs.forEach(names -> assertEquals(3, names.toggle("bob")));
+
+            logs.forEach(names -> assertEquals(2, names.toggle("Ann")));
+            awaitOutput(cluster, "status", "version 2 is active");
+            awaitOutput(cluster, "log describe named", "version 2 is active");
+            logs.forEach(names -> assertEquals(-1, names.toggle("BOB")));
+            awaitOutput(cluster, "doctor", "^0 ");
         }
     }
 

@@ -118,7 +118,14 @@ public enum AlarmKind
     OLD_READER(
         "refuses a reader that runs an old release",
         "that client gets no commands and no backups, because it could skip data that it cannot decode",
-        "upgrade that client; it continues where it has stopped");
+        "upgrade that client; it continues where it has stopped"),
+
+    /** A service's migration has failed on a copy of the state. */
+    MIGRATION_FAILS(
+        "cannot migrate a service's state",
+        "the new version is not activated; the active one keeps running, and the members can still be rolled back",
+        "deploy a build with a corrected migration and the same version, or roll back. If you correct the data " +
+        "instead, the members try again automatically");
 
     private static final AlarmKind[] ALL = values();
 

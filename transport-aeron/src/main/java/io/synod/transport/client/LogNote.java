@@ -36,6 +36,9 @@ public record LogNote(Kind kind, String log, String text, long value)
 
         /** The member has found damaged data in its replica's files. It may have repaired it since. */
         DAMAGED,
+
+        /** A service's migration has failed on a copy of the state, so its new version is not activated. */
+        MIGRATION_FAILS,
         /** A reader, such as a consumer group, that has stopped at a record. The log itself is not affected. */
         READER_STOPPED,
         /** A reader whose lag cannot be measured at present. */
