@@ -19,6 +19,7 @@
         <module>zookeeper</module>
         <module>etcd</module>
         <module>jraft</module>
+        <module>jgroups</module>
         <module>nats</module>
         <module>kafka</module>
         <module>gateway</module>
@@ -39,6 +40,7 @@
         <!-- 0.8.7 brings a newer gRPC, with which this load is a quarter slower. -->
         <jetcd.version>0.8.6</jetcd.version>
         <jraft.version>1.3.15</jraft.version>
+        <jgroups.version>5.5.7.Final</jgroups.version>
         <jnats.version>2.26.4</jnats.version>
         <kafka.version>4.4.0</kafka.version>
         <slf4j.version>2.0.13</slf4j.version>

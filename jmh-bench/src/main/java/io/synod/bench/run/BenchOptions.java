@@ -24,8 +24,8 @@ final class BenchOptions extends ClusterOptions
     private static final int LATER_LOAD_DIVISOR = 3;
     private static final int ROUNDS = 10;
     private static final int ROUNDS_OF_NEW_CLUSTERS = 3;
-    private static final Set<String> SYNOD_BASED =
-        Set.of("synod", "store", "topic", "numbered-topic", "gateway", "zookeeper-gateway", "kafka-gateway");
+    private static final Set<String> SYNOD_BASED = Set.of(
+        "synod", "embedded", "store", "topic", "numbered-topic", "gateway", "zookeeper-gateway", "kafka-gateway");
 
     @Option(
         names = "--against", split = ",", paramLabel = "NAME",
@@ -33,7 +33,7 @@ final class BenchOptions extends ClusterOptions
             "consensus), floor (only datagrams and fsyncs; one command in flight) and store (Synod's key-value " +
             "store). After ./mvnw -Pcontenders -DskipTests package, also aeron-cluster, zookeeper, etcd, jraft, " +
             "gateway (Synod's etcd gateway) and zookeeper-gateway (Synod's ZooKeeper gateway), and for topics and " +
-            "broadcasts kafka and nats.")
+            "broadcasts kafka and nats. The embedded bus of bench compare has jgroups.")
     List<String> against = List.of();
 
     @Option(
@@ -47,7 +47,7 @@ final class BenchOptions extends ClusterOptions
     @Option(
         names = "--rounds",
         description = "Turns per system and load (default: 10, or 3 for a load that kills or suspends members).")
-    private Integer rounds;
+    Integer rounds;
 
     @Option(names = "--seconds", description = "Measured seconds per turn (default: ${DEFAULT-VALUE}).")
     int seconds = 2;
@@ -92,6 +92,11 @@ final class BenchOptions extends ClusterOptions
     int rounds(final Case row)
     {
         return Objects.requireNonNullElse(rounds, row.disturbsMembers() ? ROUNDS_OF_NEW_CLUSTERS : ROUNDS);
+    }
+
+    int warmRounds()
+    {
+        return Objects.requireNonNullElse(rounds, ROUNDS);
     }
 
     Duration laterWarmUpLimit()
@@ -147,7 +152,8 @@ final class BenchOptions extends ClusterOptions
         final Map<String, String> applicable = settings();
         applicable.keySet().removeIf(name ->
         {
-            final String owner = Stream.concat(against.stream(), Stream.of(Targets.RIVAL, "kafka", "nats"))
+            final String owner = Stream
+                .concat(against.stream(), Stream.of(Targets.RIVAL, Targets.EMBEDDED_RIVAL, "kafka", "nats"))
                 .filter(each -> name.startsWith(each + ".")).findFirst().orElse("synod");
             return !name.startsWith("bench.") &&
                 !("synod".equals(owner) ? isSynod(contender) : owner.equals(contender));

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.synod.bench.floor.Floor;
+import io.synod.bench.synod.EmbeddedSynod;
 import io.synod.bench.system.Contender;
 import io.synod.testkit.JavaProcess;
 
@@ -23,7 +24,7 @@ record Build(String name, Contender contender, String classPath, String flagsFil
     private static final Pattern VERSIONED = Pattern.compile("(.*)-(\\d+\\..*)");
     private static final Map<String, String> TITLES = Map.of("synod", "Synod", "kafka-gateway", "Synod (gateway)",
         Targets.RIVAL, "Aeron Cluster", Targets.BARE, "Bare Aeron", Floor.NAME, "Floor", "kafka", "Kafka",
-        "nats", "JetStream");
+        "nats", "JetStream", EmbeddedSynod.NAME, "Synod", Targets.EMBEDDED_RIVAL, "JGroups");
 
     /** Whether a name belongs to an older Synod. */
     static boolean isOlder(final String name)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.run;
 
+import java.util.List;
+
 import io.synod.bench.load.Load;
 import io.synod.bench.system.ClusterSetup.FailOver;
 import io.synod.bench.system.Contender;
@@ -8,17 +10,34 @@ import io.synod.bench.system.Contender;
 /**
  * A load and the cluster settings under which every compared system runs it. Each case is one row of the report. The
  * settings have the same meaning as in {@link io.synod.bench.system.ClusterSetup}.
+ *
+ * @param windows unless empty, each system warms up with the load's window, and is measured with the best of these.
  */
-record Case(Load load, boolean isForced, int mtuLength, FailOver failOver, Profile profile, Audience audience)
+record Case(
+    Load load, boolean isForced, int mtuLength, FailOver failOver, Profile profile, Audience audience,
+    List<Integer> windows)
 {
     Case(final Load load, final boolean isForced, final int mtuLength, final FailOver failOver, final Profile profile)
     {
-        this(load, isForced, mtuLength, failOver, profile, Audience.NONE);
+        this(load, isForced, mtuLength, failOver, profile, Audience.NONE, List.of());
     }
 
     Case with(final Audience subscribers)
     {
-        return new Case(load, isForced, mtuLength, failOver, profile, subscribers);
+        return new Case(load, isForced, mtuLength, failOver, profile, subscribers, windows);
+    }
+
+    Case withBestOf(final List<Integer> candidates)
+    {
+        return new Case(load, isForced, mtuLength, failOver, profile, audience, candidates);
+    }
+
+    /** The same case with a fixed window, and turns of the given length. */
+    Case at(final int window, final int seconds)
+    {
+        final Load fixed =
+            new Load(load.kind(), load.payload(), window, load.rate(), load.warmUpSeconds(), seconds, load.stopped());
+        return new Case(fixed, isForced, mtuLength, failOver, profile, audience, List.of());
     }
 
     /** Whether this case belongs to the comparison of broadcasts. One of those has no subscribers. */
@@ -55,6 +74,10 @@ record Case(Load load, boolean isForced, int mtuLength, FailOver failOver, Profi
         if (isBroadcast())
         {
             return profile.label + ", " + (audience.isReplay() ? "" : load.describe() + ", ") + audience.describe();
+        }
+        if (!windows.isEmpty())
+        {
+            return profile.label + ", " + load.payload() + " B, best window";
         }
         final String timeouts = switch (failOver)
         {

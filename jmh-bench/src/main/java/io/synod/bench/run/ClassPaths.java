@@ -44,9 +44,7 @@ record ClassPaths(Path contenders)
     /** Returns a contender with the classes of this checkout. */
     Build build(final String name)
     {
-        // The synod script sets this property to the file with the flags that it gives to every member.
-        return new Build(
-            name, load(name), of(name), BenchOptions.isSynod(name) ? System.getProperty("synod.bench.flags") : null);
+        return new Build(name, load(name), of(name), BenchOptions.isSynod(name) ? JvmFlags.file() : null);
     }
 
     /**
@@ -94,7 +92,7 @@ record ClassPaths(Path contenders)
             new ConfigException("--against " + name + ": there is no such system in " + contenders + ". There is " +
                 "aeron, floor and store, and after ./mvnw -Pcontenders -DskipTests package also aeron-cluster, " +
                 "zookeeper, etcd, jraft, gateway and zookeeper-gateway, and for bench topic nats, kafka and " +
-                "kafka-gateway"));
+                "kafka-gateway, and for bench compare jgroups"));
     }
 
     private List<File> jars(final String contender)

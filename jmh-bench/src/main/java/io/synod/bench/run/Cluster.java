@@ -21,6 +21,7 @@ import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 
 import io.synod.bench.aeron.OneThreadDriver;
+import io.synod.bench.load.BusMain;
 import io.synod.bench.load.Child;
 import io.synod.bench.load.ClientMain;
 import io.synod.bench.load.MemberMain;
@@ -28,6 +29,7 @@ import io.synod.bench.load.RunSpec;
 import io.synod.bench.load.SubscriberMain;
 import io.synod.bench.synod.SynodContender;
 import io.synod.bench.system.ClusterSetup;
+import io.synod.bench.system.EmbeddedContender;
 import io.synod.node.SynodClient;
 import io.synod.protocol.ConfigException;
 import io.synod.testkit.ClusterLauncher;
@@ -71,8 +73,9 @@ final class Cluster implements AutoCloseable
         contender = build.contender().name();
         flags = build.flags(jvmOptions);
         classPath = build.classPath();
+        final Class<?> main = build.contender() instanceof EmbeddedContender ? BusMain.class : MemberMain.class;
         launcher = new ClusterLauncher<>(setup.members(), setup.directory(), (id, log) -> new Child(log),
-            id -> command(MemberMain.class, Integer.toString(id)));
+            id -> command(main, Integer.toString(id)));
         members = launcher.members();
         rest = new Rest(this, build.contender().settings(setup));
     }

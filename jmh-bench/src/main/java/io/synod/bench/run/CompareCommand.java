@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.run;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 import picocli.CommandLine.Command;
@@ -12,6 +14,7 @@ import picocli.CommandLine.Option;
 
 import io.synod.bench.floor.Floor;
 import io.synod.bench.load.Load;
+import io.synod.bench.synod.EmbeddedSynod;
 import io.synod.bench.system.ClusterSetup.FailOver;
 
 /** Produces the tables and plots of the README and of docs/reference/performance.md. */
@@ -20,7 +23,8 @@ import io.synod.bench.system.ClusterSetup.FailOver;
     description = "Compares throughput, latency, delivery to subscribers, CPU time and failover, first with the " +
         "default options at an Ethernet MTU, then tuned. Without --against, it compares Synod with aeron and floor, " +
         "and with aeron-cluster, kafka and nats if they are built. If the section broadcast is selected, kafka and " +
-        "nats run only that.")
+        "nats run only that. The section embedded compares three applications that each embed a member with " +
+        "jgroups. All systems get the same JVM flags, and at full load the window that is best for each.")
 final class CompareCommand extends LoadCommand
 {
     static final int LONG_PAYLOAD = 1024;
@@ -53,11 +57,41 @@ final class CompareCommand extends LoadCommand
     @Option(names = "--no-replay", description = "Leave the replay out of the section broadcast.")
     private boolean skipsReplay;
 
+    @Option(
+        names = "--flags", paramLabel = "NAME",
+        description = "The JVM flags of all systems: default, or synod for those of the synod script (default: both " +
+            "in the section embedded, and synod in the others).")
+    private JvmFlags flags;
+
+    @Option(
+        names = "--windows", split = ",", paramLabel = "COUNT",
+        description = "The commands in flight that each system tries at full load, per client or embedded member. It " +
+            "is measured with its best (default: 256,1024,4096,16384).")
+    private List<Integer> windows = List.of(256, WINDOW, 4096, 16_384);
+
+    @Option(
+        names = "--embedded-cases", split = ",", paramLabel = "NAME",
+        description = "The cases of the section embedded: ${COMPLETION-CANDIDATES} (default: all).")
+    private List<BusCase> busCases = List.of(BusCase.values());
+
+    @Option(
+        names = "--starts", paramLabel = "ROUNDS",
+        description = "New clusters per system and case of the section embedded, whose first ten seconds are " +
+            "measured (default: ${DEFAULT-VALUE}).")
+    private int starts = 3;
+
+    @Option(
+        names = "--quick",
+        description = "About a minute of the embedded bus, for profiling. Changes the defaults to --sections " +
+            "embedded --embedded-cases written --flags default --windows 1024 --starts 0 --rounds 3 " +
+            "--warm-up-limit 20.")
+    private boolean isQuick;
+
     /** The parts of a comparison, in the order in which they run. Adjacent parts share a cluster if possible. */
     enum Section
     {
         DEFAULT, BROADCAST, FAILOVER, EQUAL_FAILOVER, CREDENTIALS, WRITTEN, TUNED, OPENLOOP, TUNED_CREDENTIALS,
-        FAST_FAILOVER;
+        FAST_FAILOVER, EMBEDDED;
 
         @Override
         public String toString()
@@ -67,11 +101,77 @@ final class CompareCommand extends LoadCommand
     }
 
     @Override
+    void run() throws Exception
+    {
+        if (isQuick)
+        {
+            shorten();
+        }
+        options.check();
+        windows.forEach(window -> requireRange("--windows", window, 2, Load.MAX_WINDOW));
+        requireRange("--starts", starts, 0, 1000);
+        require(flags != JvmFlags.SYNOD || JvmFlags.file() != null, "--flags synod: run this through ./synod bench");
+        final List<Build> embedded = sections.contains(Section.EMBEDDED) ? embeddedBuilds() : List.of();
+        final boolean hasServers = sections.stream().anyMatch(section -> section != Section.EMBEDDED) &&
+            !options.contenders().stream().allMatch(Targets.EMBEDDED_RIVAL::equals);
+        require(hasServers || !embedded.isEmpty(), "--against: no system runs any of these --sections; jgroups runs " +
+            "only the section embedded, and no other system but Synod runs that");
+        if (hasServers)
+        {
+            super.run();
+        }
+        if (!embedded.isEmpty())
+        {
+            final List<JvmFlags> choices = flags != null ? List.of(flags) :
+                JvmFlags.file() == null ? List.of(JvmFlags.DEFAULT) : List.of(JvmFlags.values());
+            new BusComparison(this, options, embedded, choices, windows)
+                .run(busCases.stream().distinct().sorted().toList(), starts);
+        }
+    }
+
+    private void shorten()
+    {
+        sections = unlessGiven("--sections", sections, List.of(Section.EMBEDDED));
+        busCases = unlessGiven("--embedded-cases", busCases, List.of(BusCase.WRITTEN));
+        flags = unlessGiven("--flags", flags, JvmFlags.DEFAULT);
+        windows = unlessGiven("--windows", windows, List.of(WINDOW));
+        starts = unlessGiven("--starts", starts, 0);
+        options.rounds = unlessGiven("--rounds", options.rounds, 3);
+        options.warmUpLimitSeconds = unlessGiven("--warm-up-limit", options.warmUpLimitSeconds, 20);
+    }
+
+    private <T> T unlessGiven(final String option, final T given, final T otherwise)
+    {
+        return spec.commandLine().getParseResult().hasMatchedOption(option) ? given : otherwise;
+    }
+
+    private List<Build> embeddedBuilds()
+    {
+        final List<Build> builds = new ArrayList<>();
+        if (options.contenders().contains("synod"))
+        {
+            builds.addAll(options.classPaths().builds(List.of(EmbeddedSynod.NAME), options.older));
+        }
+        if (options.against.isEmpty() ? checkAvailable(Targets.EMBEDDED_RIVAL) :
+            options.against.contains(Targets.EMBEDDED_RIVAL))
+        {
+            builds.add(options.classPaths().build(Targets.EMBEDDED_RIVAL));
+        }
+        return builds;
+    }
+
+    @Override
+    List<Build> builds()
+    {
+        return super.builds().stream().map(Objects.requireNonNullElse(flags, JvmFlags.SYNOD)::applyTo).toList();
+    }
+
+    @Override
     List<String> contenders()
     {
         if (!options.against.isEmpty())
         {
-            return options.contenders();
+            return options.contenders().stream().filter(name -> !Targets.EMBEDDED_RIVAL.equals(name)).toList();
         }
         final Stream<String> peers = sections.contains(Section.BROADCAST) ?
             Stream.of(Targets.RIVAL, "kafka", "nats") : Stream.of(Targets.RIVAL);
@@ -130,6 +230,7 @@ final class CompareCommand extends LoadCommand
                 Load.open(PAYLOAD, 100_000, longWarmUp, options.seconds));
             case TUNED_CREDENTIALS -> cases(Profile.TUNED_CREDENTIALS, shortOnes, longOnes);
             case FAST_FAILOVER -> Stream.of(options.caseOf(killAlone, FailOver.FAST, Profile.TUNED));
+            case EMBEDDED -> Stream.of();
         };
     }
 
@@ -160,6 +261,7 @@ final class CompareCommand extends LoadCommand
 
     private Stream<Case> cases(final Profile profile, final Load... loads)
     {
-        return Stream.of(loads).map(load -> options.caseOf(load, FailOver.DEFAULT, profile));
+        return Stream.of(loads).map(load -> options.caseOf(load, FailOver.DEFAULT, profile))
+            .map(row -> row.load().window() == WINDOW ? row.withBestOf(windows) : row);
     }
 }

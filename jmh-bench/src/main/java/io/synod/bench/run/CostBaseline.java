@@ -60,6 +60,14 @@ record CostBaseline(Map<String, Counts> rows)
         return new CostBaseline(rows);
     }
 
+    /** Returns these rows, replaced or extended by the newer ones. */
+    CostBaseline with(final CostBaseline newer)
+    {
+        final Map<String, Counts> all = new LinkedHashMap<>(rows);
+        all.putAll(newer.rows);
+        return new CostBaseline(all);
+    }
+
     private static List<String> processes(final List<Cost> periods)
     {
         return PROCESSES.stream().filter(periods.get(0).processes()::containsKey).toList();
@@ -96,7 +104,8 @@ record CostBaseline(Map<String, Counts> rows)
             // Whether the disk gets a segment's zeros too depends on the file system and on the size of the batches.
             expected = Math.max(expected, 2.0 * cost.scenario().storedBytes());
         }
-        if (cost.scenario().isFullLoad() || cost.scenario() == CostScenario.PACED)
+        if (cost.scenario().isFullLoad() || cost.scenario() == CostScenario.PACED ||
+            cost.scenario() == CostScenario.EMBEDDED_ONE)
         {
             // With one command in flight, each command is a batch.
             expected += extraBatches(cost) * stored(CostScenario.ONE, process, tolerance.count);

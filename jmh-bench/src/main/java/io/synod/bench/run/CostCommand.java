@@ -21,6 +21,7 @@ import picocli.CommandLine.Option;
 import io.synod.bench.cost.Meter;
 import io.synod.bench.floor.Floor;
 import io.synod.bench.load.Child;
+import io.synod.bench.synod.EmbeddedSynod;
 import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.ClusterSetup.FailOver;
 import io.synod.member.Release;
@@ -36,6 +37,8 @@ import static io.synod.bench.run.Text.secondsSince;
 final class CostCommand extends Scenario
 {
     private static final String SYNOD = "synod";
+    private static final List<String> OTHERS =
+        List.of(Floor.NAME, Targets.RIVAL, Targets.BARE, KafkaSystems.KAFKA, Targets.EMBEDDED_RIVAL);
     private static final String TOPIC = "cost";
     private static final int RECORDS = 1_000_000;
     /** The linger fills every batch, however fast the machine is. */
@@ -53,8 +56,8 @@ final class CostCommand extends Scenario
 
     @Option(
         names = "--against", split = ",", paramLabel = "NAME",
-        description = "Other systems: floor, aeron-cluster, aeron, kafka for the fetch, or none (default: floor and " +
-            "aeron-cluster, but none with --baseline).")
+        description = "Other systems: floor, aeron-cluster, aeron, kafka for the fetch, jgroups for the " +
+            "embedded scenarios, or none (default: floor and aeron-cluster, but none with --baseline).")
     private List<String> against;
 
     @Option(names = "--older", paramLabel = "DIR", description = "A built checkout of another release, to count too.")
@@ -91,9 +94,8 @@ final class CostCommand extends Scenario
         requirePositive("--seconds", seconds);
         requirePositive("--warm-up-limit", warmUpLimitSeconds);
         require(!rewrites || baselineFile != null, "--rewrite: name the file with --baseline");
-        require(!rewrites || scenarios.containsAll(List.of(CostScenario.values())),
-            "--rewrite needs all scenarios: leave out --scenarios");
-        final CostBaseline baseline = baselineFile == null || rewrites ? null : CostBaseline.read(baselineFile);
+        final boolean replacesAll = rewrites && scenarios.containsAll(List.of(CostScenario.values()));
+        final CostBaseline baseline = baselineFile == null || replacesAll ? null : CostBaseline.read(baselineFile);
         final List<Build> builds = builds();
         Meter.requireAvailable();
         reportFile = Files.createDirectories(options.out()).resolve("report.md");
@@ -110,10 +112,10 @@ final class CostCommand extends Scenario
                 Release.NAME, machine(), rounds, command());
         }
         final List<List<Cost>> own = measured.stream()
-            .filter(periods -> List.of(SYNOD, KafkaSystems.GATEWAY).contains(periods.get(0).system())).toList();
+            .filter(periods -> BenchOptions.isSynod(periods.get(0).system())).toList();
         if (rewrites)
         {
-            CostBaseline.of(own).write(baselineFile);
+            (replacesAll ? CostBaseline.of(own) : baseline.with(CostBaseline.of(own))).write(baselineFile);
             print("the baseline is written to " + baselineFile);
         }
         else if (baseline != null)
@@ -126,6 +128,8 @@ final class CostCommand extends Scenario
     {
         final ClassPaths paths = options.classPaths();
         final List<Build> builds = new ArrayList<>(paths.builds(List.of(SYNOD), older));
+        builds.addAll(
+            paths.builds(List.of(EmbeddedSynod.NAME), older).stream().map(JvmFlags.DEFAULT::applyTo).toList());
         if (scenarios.contains(CostScenario.FETCH))
         {
             require(paths.isBuilt(KafkaSystems.GATEWAY) && paths.isBuilt(KafkaSystems.KAFKA),
@@ -137,8 +141,8 @@ final class CostCommand extends Scenario
         {
             if (!"none".equals(name))
             {
-                require(List.of(Floor.NAME, Targets.RIVAL, Targets.BARE, KafkaSystems.KAFKA).contains(name),
-                    "--against=" + name + " must be floor, aeron-cluster, aeron, kafka or none");
+                require(OTHERS.contains(name),
+                    "--against=" + name + " must be " + String.join(", ", OTHERS) + " or none");
                 builds.add(paths.build(name));
             }
         }
@@ -156,6 +160,10 @@ final class CostCommand extends Scenario
         {
             Cluster.run(build, KafkaSystems.setup(options, build, 1), flags, this::countFetches);
         }
+        else if (suitable.stream().anyMatch(CostScenario::isEmbedded))
+        {
+            Cluster.run(build, setup(build), flags, cluster -> countEmbedded(new BusRun(cluster), suitable));
+        }
         else if (!suitable.isEmpty())
         {
             Cluster.run(build, setup(build), flags, cluster -> countAppends(cluster, suitable));
@@ -166,8 +174,10 @@ final class CostCommand extends Scenario
     {
         final Map<String, String> settings = new LinkedHashMap<>(Profile.DEFAULT.settings());
         settings.putAll(options.overrides);
-        final boolean isRival = Targets.RIVAL.equals(build.name());
-        settings.keySet().removeIf(name -> name.startsWith(Targets.RIVAL + ".") != isRival);
+        for (final String rival : List.of(Targets.RIVAL, Targets.EMBEDDED_RIVAL))
+        {
+            settings.keySet().removeIf(name -> name.startsWith(rival + ".") != rival.equals(build.name()));
+        }
         // The client and the subscriber have ports too.
         return new ClusterSetup(MEMBERS, Cluster.findPorts(MEMBERS + 2), options.out().resolve(build.name()), true,
             Profile.ETHERNET_MTU_LENGTH, FailOver.DEFAULT, settings);
@@ -189,6 +199,19 @@ final class CostCommand extends Scenario
                 repeat(new CostRun(scenario, cluster, others, () -> WarmUp.acks(cluster)),
                     () -> client.letRun(Duration.ofSeconds(seconds)));
             });
+        }
+    }
+
+    private void countEmbedded(final BusRun run, final List<CostScenario> suitable) throws IOException
+    {
+        for (final CostScenario scenario : suitable)
+        {
+            run.start(scenario.window());
+            run.awaitWarm(
+                Duration.ofSeconds(warmUpLimitSeconds).dividedBy(scenario == suitable.get(0) ? 1 : LATER_LOAD_DIVISOR));
+            repeat(new CostRun(scenario, run.cluster(), Map.of(), run::delivered),
+                () -> run.letRun(Duration.ofSeconds(seconds)));
+            run.stop();
         }
     }
 

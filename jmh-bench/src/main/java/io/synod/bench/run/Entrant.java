@@ -6,6 +6,8 @@ import java.util.Optional;
 
 import org.agrona.CloseHelper;
 
+import io.synod.bench.load.RunFailure;
+
 /**
  * One system in a comparison of loads. It keeps its cluster warm from turn to turn, and starts a new one after a turn
  * that has failed, lost commands or disturbed members.
@@ -19,6 +21,8 @@ final class Entrant implements AutoCloseable
     /** Null while there is none. */
     private Cluster cluster;
     private ClusterRun run;
+    /** The window for the turns of the last case that was warmed up. */
+    private int window;
 
     interface Launcher
     {
@@ -36,6 +40,7 @@ final class Entrant implements AutoCloseable
     /** Prepares the turns of a case, unless each of them needs a new cluster anyway. */
     void warmUp(final Case row) throws IOException
     {
+        window = row.load().window();
         if (!row.disturbsMembers())
         {
             wake();
@@ -43,14 +48,29 @@ final class Entrant implements AutoCloseable
             {
                 close();
             }
+            else if (!row.windows().isEmpty())
+            {
+                window = BestWindow.of(row.windows(), each -> trial(row.at(each, BestWindow.SECONDS)));
+            }
         }
+    }
+
+    private double trial(final Case row)
+    {
+        final Result result = run.turn(row, 0);
+        if (result.clients().neverAcked() > 0)
+        {
+            throw new RunFailure(build.name() + " has not acknowledged all commands of " + row.describe());
+        }
+        return result.rate();
     }
 
     Result turn(final Case row, final int round) throws IOException
     {
         final boolean isWarm = cluster != null;
         wake();
-        final Result result = isWarm ? run.turn(row, round) : run.measure(row, round);
+        final Case chosen = row.at(window, row.load().seconds());
+        final Result result = (isWarm ? run.turn(chosen, round) : run.measure(chosen, round)).in(row);
         if (row.disturbsMembers() || result.clients().neverAcked() > 0)
         {
             close();

@@ -17,6 +17,7 @@ import io.synod.bench.load.Load;
 import io.synod.bench.load.RunFailure;
 import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.Contender;
+import io.synod.bench.system.EmbeddedContender;
 import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Keys;
 
@@ -52,13 +53,21 @@ abstract class LoadCommand extends Scenario
         return KILLS;
     }
 
+    /** The systems with their classes and JVM flags. */
+    List<Build> builds()
+    {
+        return options.classPaths().builds(contenders(), options.older);
+    }
+
     @Override
-    final void run() throws Exception
+    void run() throws Exception
     {
         options.check();
-        final List<Build> builds = options.classPaths().builds(contenders(), options.older);
+        final List<Build> builds = builds();
         for (final Build build : builds)
         {
+            require(!(build.contender() instanceof EmbeddedContender),
+                "--against " + build.name() + " has no servers: use bench compare --sections embedded");
             final Optional<String> obstacle = build.contender().obstacle(options.settingsOf(build.name()));
             require(obstacle.isEmpty(), "--against " + build.name() + ": " + obstacle.orElse(""));
         }

@@ -37,6 +37,7 @@ record Report(
             section("Broadcast", broadcasts.deliveries()) +
             section("CPU time of broadcasts", broadcasts.cpu()) +
             section("Targets", Targets.table(results)) +
+            section("Best windows", summary.windows()) +
             section("Medians and ranges", summary.ranges()) +
             section("Medians and ranges of broadcasts", new Summary(results.broadcasts()).ranges()) +
             section("CPU time and allocation per command", summary.costs()) +
@@ -78,7 +79,7 @@ record Report(
         Plots.write(options.out(), results);
     }
 
-    private static String section(final String title, final String body)
+    static String section(final String title, final String body)
     {
         return body.isEmpty() ? "" : "## " + title + "\n\n" + body + "\n";
     }
@@ -123,7 +124,7 @@ record Report(
         final Conditions conditions = result.conditions();
         json.writeStartObject();
         fields(json, "contender", result.spec().contender(), "round", result.round(), "load", load.kind().name());
-        fields(json, "payload", load.payload(), "window", load.window(), "offeredPerSecond", load.rate());
+        fields(json, "payload", load.payload(), "window", result.window(), "offeredPerSecond", load.rate());
         fields(json, "seconds", load.seconds(), "warmUpSeconds", Math.round(conditions.warmUp().seconds()));
         fields(json, "profile", result.row().profile().name(), "members", options.members, "clients", options.clients);
         fields(json, "forced", result.row().isForced(), "mtu", result.row().mtuLength(), "stopped", load.stopped());
@@ -168,7 +169,7 @@ record Report(
         json.writeRaw('\n');
     }
 
-    private static void fields(final JsonGenerator json, final Object... namesAndValues) throws IOException
+    static void fields(final JsonGenerator json, final Object... namesAndValues) throws IOException
     {
         for (int i = 0; i < namesAndValues.length; i += 2)
         {

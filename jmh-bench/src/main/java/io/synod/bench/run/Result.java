@@ -17,6 +17,7 @@ import static io.synod.bench.run.Text.format;
  * The measurements of one load on one cluster. Per-command values and latencies are NaN if nothing was acknowledged,
  * because 0 would look like a good result.
  *
+ * @param window       the most commands that a client had in flight.
  * @param round the number of the round, starting at 1.
  * @param clients      the combined results of all clients.
  * @param membersCpuNs CPU time of all members during the measurement.
@@ -26,9 +27,25 @@ import static io.synod.bench.run.Text.format;
  * @param deliveries   what the case's subscribers have measured.
  */
 record Result(
-    Case row, RunSpec spec, int round, ClientResult clients, Conditions conditions, long membersCpuNs,
+    Case row, int window, RunSpec spec, int round, ClientResult clients, Conditions conditions, long membersCpuNs,
     List<ProcessUse> processes, List<Long> recoveriesNs, Deliveries deliveries) implements Turns.Outcome
 {
+    Result(
+        final Case row, final RunSpec spec, final int round, final ClientResult clients, final Conditions conditions,
+        final long membersCpuNs, final List<ProcessUse> processes, final List<Long> recoveriesNs,
+        final Deliveries deliveries)
+    {
+        this(row, row.load().window(), spec, round, clients, conditions, membersCpuNs, processes, recoveriesNs,
+            deliveries);
+    }
+
+    /** Files this result under the case from which its window was chosen. */
+    Result in(final Case choice)
+    {
+        return new Result(
+            choice, window, spec, round, clients, conditions, membersCpuNs, processes, recoveriesNs, deliveries);
+    }
+
     @Override
     public double stolen()
     {

@@ -82,6 +82,15 @@ record Summary(Results results)
         };
     }
 
+    /** Returns a table of the commands in flight that were chosen for each system; empty if there was no choice. */
+    String windows()
+    {
+        final String rows = results.cases().stream().filter(row -> !row.windows().isEmpty())
+            .map(row -> row(row.describe(), perContender(name -> results.of(row, name).stream().findFirst()
+                .map(result -> format("%,d", result.window())).orElse("")))).collect(Collectors.joining());
+        return rows.isEmpty() ? "" : header("Commands in flight", perContender(Build::title)) + rows;
+    }
+
     /** Returns a table of the medians and their ranges, with the ratio of the first system to each of the others. */
     String ranges()
     {

@@ -15,6 +15,7 @@ import static io.synod.bench.run.Text.row;
 record Targets(Results results, StringBuilder rows)
 {
     static final String RIVAL = "aeron-cluster";
+    static final String EMBEDDED_RIVAL = "jgroups";
     /** The name of the baseline that uses plain Aeron, without a consensus protocol or a disk. */
     static final String BARE = "aeron";
 
@@ -65,7 +66,7 @@ record Targets(Results results, StringBuilder rows)
         if (profile.hasCredentials())
         {
             final Case plain = new Case(row.load(), row.isForced(), row.mtuLength(), row.failOver(),
-                profile.isTuned() ? Profile.TUNED : Profile.DEFAULT);
+                profile.isTuned() ? Profile.TUNED : Profile.DEFAULT).withBestOf(row.windows());
             atLeast(row, "rate relative to no credentials", ratio(Metric.RATE, row, plain), 0.85);
         }
         // With credentials, encryption allocates for each datagram, so the bytes per command depend on the datagram

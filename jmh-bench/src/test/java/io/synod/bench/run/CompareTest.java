@@ -33,7 +33,7 @@ final class CompareTest
         final List<Case> first = LoadCommand.byCluster(cases()).get(0);
 
         assertEquals(
-            List.of("default options, 100 B, 1024 in flight", "default options, 1024 B, 1024 in flight",
+            List.of("default options, 100 B, best window", "default options, 1024 B, best window",
                 "default options, 100 B, one in flight"),
             first.stream().filter(each -> !each.isBroadcast()).map(Case::describe).toList());
         assertEquals(12, first.stream().filter(Case::isBroadcast).count());
@@ -50,6 +50,36 @@ final class CompareTest
             assertEquals(isTuned, !flags.equals(List.of("-XX:+PerfDisableSharedMem")), each::describe);
             assertEquals(isTuned ? 8192 : 1408, each.mtuLength(), each::describe);
         }
+    }
+
+    @Test
+    void everySystemGetsTheSameFlags()
+    {
+        System.setProperty("synod.bench.flags", "jvm.flags");
+        try
+        {
+            assertEquals(List.of("jvm.flags", "jvm.flags"), flagFiles("--against=aeron"));
+            assertEquals(List.of("null", "null"), flagFiles("--against=aeron", "--flags=default"));
+        }
+        finally
+        {
+            System.clearProperty("synod.bench.flags");
+        }
+    }
+
+    private static List<String> flagFiles(final String... args)
+    {
+        return CommandLine.populateCommand(new CompareCommand(), args).builds().stream()
+            .map(build -> String.valueOf(build.flagsFile())).toList();
+    }
+
+    @Test
+    void aSteadyDriftDoesNotChooseTheWindow()
+    {
+        final int[] trials = { 0 };
+        assertEquals(20, BestWindow.of(List.of(10, 20, 30), window -> 100 * trials[0]++ + (window == 20 ? 1 : 0)));
+        assertEquals(10, BestWindow.of(List.of(10), window -> trials[0]++));
+        assertEquals(6, trials[0]);
     }
 
     @Test
@@ -151,7 +181,7 @@ final class CompareTest
 
         final int exitCode = BenchCommand.commandLine().setOut(new PrintWriter(screen, true)).execute(
             "compare", "--sections", "failover,default", "--without-synod", "--against", "synod", "--rounds", "1",
-            "--seconds", "1", "--warm-up-limit", "1", "--out", out.toString());
+            "--windows", "2,1024", "--seconds", "1", "--warm-up-limit", "1", "--out", out.toString());
 
         assertEquals(0, exitCode, screen::toString);
         assertEquals(4, Files.readAllLines(out.resolve("results.jsonl")).size(), screen::toString);
@@ -160,6 +190,7 @@ final class CompareTest
         assertContains("durability=FLUSHED, idleMode=BACKOFF, transport.loopbackMtuLength=1408", report);
         assertContains("-XX:+PerfDisableSharedMem", report);
         assertContains("(limit reached)", report);
+        assertContains("| default options, 100 B, best window | 1,024 |", report);
         assertFalse(report.contains("bounds.checks"), report);
         assertTrue(Files.exists(out.resolve("throughput.svg")));
     }

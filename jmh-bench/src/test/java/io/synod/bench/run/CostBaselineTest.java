@@ -118,8 +118,20 @@ final class CostBaselineTest
         final CostBaseline stored = CostBaseline.read(Path.of("cost-baseline.txt"));
         for (final CostScenario scenario : CostScenario.values())
         {
-            assertTrue(stored.rows().get(scenario + " members").get(Count.CALLS) > 0, scenario::toString);
+            // Until their rows are stored, "bench cost --baseline" itself fails for the embedded scenarios.
+            assertTrue(scenario.isEmbedded() || stored.rows().get(scenario + " members").get(Count.CALLS) > 0,
+                scenario::toString);
         }
+    }
+
+    @Test
+    void rewritingSomeScenariosKeepsTheOthers()
+    {
+        final Cost one = cost(CostScenario.ONE, 1000, 1);
+        final Cost newer = cost(CostScenario.FULL, 1000, 10);
+        final CostBaseline before = CostBaseline.of(List.of(List.of(cost(CostScenario.FULL, 1000, 99)), List.of(one)));
+        assertEquals(CostBaseline.of(List.of(List.of(newer), List.of(one))),
+            before.with(CostBaseline.of(List.of(List.of(newer)))));
     }
 
     private static Cost cost(final CostScenario scenario, final double rate, final double batch)
