@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import io.synod.testkit.JavaProcess;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Compiles and runs the example of docs/programming/benchmarking.md on this module's class path. */
@@ -44,11 +45,14 @@ final class BenchmarkingPageTest
             "Bank.java BankState.java BankBenchmark.java");
         run(page.lines().filter(line -> line.startsWith("java ")).findFirst().orElseThrow().replaceAll("'.*'", "PATH") +
             " -wi 0 -i 1 -r 100ms -foe true");
+        final String output = Files.readString(project.resolve("output"));
+        assertFalse(output.contains("INFO"), output);
+        final String row = "(?m)^(BankBenchmark\\.\\w+ +\\w+) +avgt .* ns/op$";
+        assertEquals(all(row, page), all(row, output));
 
         final String json = Files.readString(project.resolve("bank.json"));
-        assertEquals(List.of("latency", "pipelined"), all("\"bank.BankBenchmark.(\\w+)\"", json));
         final List<String> scores = all("\"score\" : ([^,]+),", json);
-        assertEquals(2, scores.stream().filter(score -> Double.parseDouble(score) > 0).count(), json);
+        assertEquals(6, scores.stream().filter(score -> Double.parseDouble(score) > 0).count(), json);
     }
 
     private static List<String> all(final String regex, final String text)

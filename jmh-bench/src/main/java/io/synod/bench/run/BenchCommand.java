@@ -22,7 +22,7 @@ import io.synod.protocol.ConfigException;
         NetworkCommand.class, ZooKeeperCommand.class, ManyNodesCommand.class, CompareCommand.class,
         ListenerCommand.class, LogsCommand.class, LoadCommands.Topic.class, TransactionsCommand.class,
         KafkaCommand.class, KafkaTransactionsCommand.class, CompactionCommand.class, ServicesCommand.class,
-        LargeStateCommand.class, CostCommand.class, JmhCommand.class },
+        LargeStateCommand.class, CostCommand.class, TablesCommand.class, JmhCommand.class },
     description = "Benchmarks whole clusters, with a separate process for each member and client. Runs alternate " +
         "with other systems for comparison.")
 public final class BenchCommand implements Runnable

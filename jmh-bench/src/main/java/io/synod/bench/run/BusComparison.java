@@ -14,6 +14,8 @@ import io.synod.bench.load.RunFailure;
 import io.synod.bench.run.BusRun.Sample;
 import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.ClusterSetup.FailOver;
+import io.synod.bench.system.Contender;
+import io.synod.bench.system.EmbeddedContender;
 import io.synod.member.Release;
 
 import static io.synod.bench.run.Text.format;
@@ -116,6 +118,12 @@ final class BusComparison
     /** Returns the window for the turns. */
     private int warmUp(final Entry entry, final BusCase row) throws IOException
     {
+        final Contender contender = entry.build.contender();
+        if (entry.run != null &&
+            !contender.settings(entry.run.cluster().setup).equals(contender.settings(nextSetup(entry, row))))
+        {
+            retire(entry);
+        }
         final boolean isNew = entry.run == null;
         final BusRun run = wake(entry, row);
         if (isNew && !row.isFullLoad())
@@ -233,16 +241,26 @@ final class BusComparison
     {
         if (entry.run == null)
         {
-            final ClusterSetup setup = new ClusterSetup(options.members, Cluster.findPorts(options.members),
-                options.out().resolve("embedded-" + ++clusters), row.isForced(),
-                options.mtuLengthOr(Profile.ETHERNET_MTU_LENGTH), FailOver.DEFAULT,
-                options.settingsOf(entry.build.contender().name()));
+            final ClusterSetup setup = nextSetup(entry, row);
+            clusters++;
             report.notes.add(Build.title(entry.build.name()) + ": " + entry.build.contender().settings(setup));
             report.notes.add(entry.title() + ": " + entry.build.describeFlags(options.jvm));
             entry.run = new BusRun(Cluster.launch(entry.build, setup, options.jvm));
         }
         entry.run.cluster().rest.end();
         return entry.run;
+    }
+
+    private ClusterSetup nextSetup(final Entry entry, final BusCase row)
+    {
+        final Map<String, String> settings = options.settingsOf(entry.build.contender().name());
+        if (!row.isFullLoad())
+        {
+            settings.put(EmbeddedContender.ONE_IN_FLIGHT, "true");
+        }
+        return new ClusterSetup(options.members, Cluster.findPorts(options.members),
+            options.out().resolve("embedded-" + (clusters + 1)), row.isForced(),
+            options.mtuLengthOr(Profile.ETHERNET_MTU_LENGTH), FailOver.DEFAULT, settings);
     }
 
     private void rest(final Entry entry, final BusCase row) throws IOException
@@ -262,7 +280,7 @@ final class BusComparison
         if (entry.run != null)
         {
             final Cluster cluster = entry.run.cluster();
-            cluster.rest.describe().ifPresent(report.notes::add);
+            cluster.rest.describe().ifPresent(line -> report.notes.add(entry.flags.label + ": " + line));
             abandon(entry);
             cluster.deleteFiles();
         }

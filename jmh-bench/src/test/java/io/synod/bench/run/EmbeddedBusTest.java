@@ -45,6 +45,22 @@ final class EmbeddedBusTest
                 .toList());
     }
 
+    @Test
+    void aPageGetsItsTablesFromAReport(@TempDir final Path out) throws Exception
+    {
+        add(JvmFlags.DEFAULT, "embedded", 300);
+        add(JvmFlags.DEFAULT, "jgroups", 200);
+        report.write(out, "Synod 1.1.0; 2 CPUs. More text.\n\n`synod bench compare --out /home/ann`\n", new Turns());
+        final String other = "<!-- table: Summary -->\nkept\n<!-- end -->\n";
+        final Path page =
+            Files.writeString(out.resolve("page.md"), "<!-- table: Embedded bus -->\nold\n<!-- end -->\n" + other);
+
+        assertEquals(0, execute("tables", "--page=" + page, out.resolve("embedded.md").toString()));
+        assertEquals("<!-- table: Embedded bus -->\n\n" + report.ratios() +
+            "\nSynod 1.1.0; 2 CPUs: `synod bench compare --out DIR`\n\n<!-- end -->\n" + other, Files.readString(page));
+        assertEquals(2, execute("tables", "--page=" + page, out.resolve("embedded.jsonl").toString()));
+    }
+
     private void add(final JvmFlags flags, final String system, final double rate)
     {
         report.add(new BusReport.Key(BusCase.WRITTEN, BusReport.WARM, flags, system),
@@ -71,7 +87,7 @@ final class EmbeddedBusTest
         final String text = Files.readString(out.resolve("embedded.md"));
         assertTrue(text.matches("(?s).*full load \\| warm \\| default flags \\| Synod \\| 1024 \\| [1-9].*"), text);
         assertTrue(text.contains("full load | first 1 s | default flags | Synod | 1024 |"), text);
-        assertTrue(text.contains("flags: `-XX:TieredStopAtLevel=1 "), text);
+        assertTrue(text.contains("-XX:TieredStopAtLevel=1 --add-opens"), text);
         assertEquals(2, Files.readAllLines(out.resolve("embedded.jsonl")).size());
     }
 

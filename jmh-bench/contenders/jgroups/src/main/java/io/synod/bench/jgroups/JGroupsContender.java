@@ -48,8 +48,8 @@ public final class JGroupsContender implements EmbeddedContender
     private static Map<String, String> tuning(final ClusterSetup setup)
     {
         final Map<String, String> attributes = new TreeMap<>();
-        // With Nagle's algorithm, a single message in flight waits for delayed acknowledgements.
-        attributes.put("TCP.tcp_nodelay", "true");
+        // Its tcp.xml has Nagle's algorithm on. Its tcp-low-latency.xml, for senders that wait, has it off.
+        attributes.put("TCP.tcp_nodelay", Boolean.toString(setup.options().containsKey(ONE_IN_FLIGHT)));
         setup.options().entrySet().stream().filter(option -> option.getKey().startsWith(PREFIX))
             .forEach(option -> attributes.put(option.getKey().substring(PREFIX.length()), option.getValue()));
         return attributes;
