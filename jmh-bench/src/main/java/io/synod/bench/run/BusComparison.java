@@ -2,6 +2,7 @@
 package io.synod.bench.run;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -101,7 +102,7 @@ final class BusComparison
         finally
         {
             entries.forEach(BusComparison::abandon);
-            command.print("\n" + write() + "written to " + options.out());
+            command.print("\n" + write() + "written to " + out());
         }
     }
 
@@ -230,9 +231,14 @@ final class BusComparison
         write();
     }
 
+    private Path out()
+    {
+        return options.out().resolve("embedded");
+    }
+
     private String write() throws IOException
     {
-        return report.write(options.out(), format("Synod %s; %s. %d processes, each of which sends messages of 100 " +
+        return report.write(out(), format("Synod %s; %s. %d processes, each of which sends messages of 100 " +
             "bytes and receives all. A ratio is the geometric mean of the rounds' ratios, with its 95%% confidence " +
             "interval.\n\n`%s`\n", Release.NAME, Scenario.machine(), options.members, command.command()), turns);
     }
@@ -259,7 +265,7 @@ final class BusComparison
             settings.put(EmbeddedContender.ONE_IN_FLIGHT, "true");
         }
         return new ClusterSetup(options.members, Cluster.findPorts(options.members),
-            options.out().resolve("embedded-" + (clusters + 1)), row.isForced(),
+            out().resolve("run-" + (clusters + 1)), row.isForced(),
             options.mtuLengthOr(Profile.ETHERNET_MTU_LENGTH), FailOver.DEFAULT, settings);
     }
 

@@ -25,7 +25,7 @@ import static io.synod.bench.run.Text.header;
 import static io.synod.bench.run.Text.rounded;
 import static io.synod.bench.run.Text.row;
 
-/** The results of the embedded bus, and their files {@code embedded.md} and {@code embedded.jsonl}. */
+/** The results of the embedded bus, and their files {@code report.md} and {@code results.jsonl}. */
 final class BusReport
 {
     static final String WARM = "warm";
@@ -49,16 +49,16 @@ final class BusReport
         samples.computeIfAbsent(key, unused -> new ArrayList<>()).add(sample);
     }
 
-    /** Writes what has been measured so far, and returns the text of {@code embedded.md}. */
+    /** Writes what has been measured so far, and returns the text of {@code report.md}. */
     String write(final Path out, final String method, final Turns turns) throws IOException
     {
         final String text = Report.section("Embedded bus", ratios()) +
             Report.section("Medians of the embedded bus", medians()) +
             Report.section("Method", method + "\n" + turns.table() + "\n" +
             notes.stream().map(each -> "- " + each + "\n").collect(Collectors.joining()));
-        Files.writeString(Files.createDirectories(out).resolve("embedded.md"), text);
+        Files.writeString(Files.createDirectories(out).resolve("report.md"), text);
         try (JsonGenerator json =
-            new JsonFactory().createGenerator(Files.newBufferedWriter(out.resolve("embedded.jsonl"))))
+            new JsonFactory().createGenerator(Files.newBufferedWriter(out.resolve("results.jsonl"))))
         {
             json.setRootValueSeparator(null);
             for (final Map.Entry<Key, List<Sample>> cell : samples.entrySet())

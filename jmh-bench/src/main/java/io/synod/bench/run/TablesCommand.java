@@ -29,7 +29,7 @@ final class TablesCommand extends Scenario
     @Option(names = "--page", paramLabel = "FILE", description = "The page to change (default: ${DEFAULT-VALUE}).")
     private Path page = Path.of("docs", "internals", "benchmarks.md");
 
-    @Parameters(arity = "1..*", paramLabel = "REPORT", description = "A report.md or an embedded.md.")
+    @Parameters(arity = "1..*", paramLabel = "REPORT", description = "The report.md of a run.")
     private List<Path> reports;
 
     @Override

@@ -50,15 +50,15 @@ final class EmbeddedBusTest
     {
         add(JvmFlags.DEFAULT, "embedded", 300);
         add(JvmFlags.DEFAULT, "jgroups", 200);
-        report.write(out, "Synod 1.1.0; 2 CPUs. More text.\n\n`synod bench compare --out /home/ann`\n", new Turns());
+        report.write(out, "Synod 1.1.0; 2 CPUs. More text.\n\n`synod bench compare --out runs/first`\n", new Turns());
         final String other = "<!-- table: Summary -->\nkept\n<!-- end -->\n";
         final Path page =
             Files.writeString(out.resolve("page.md"), "<!-- table: Embedded bus -->\nold\n<!-- end -->\n" + other);
 
-        assertEquals(0, execute("tables", "--page=" + page, out.resolve("embedded.md").toString()));
+        assertEquals(0, execute("tables", "--page=" + page, out.resolve("report.md").toString()));
         assertEquals("<!-- table: Embedded bus -->\n\n" + report.ratios() +
             "\nSynod 1.1.0; 2 CPUs: `synod bench compare --out DIR`\n\n<!-- end -->\n" + other, Files.readString(page));
-        assertEquals(2, execute("tables", "--page=" + page, out.resolve("embedded.jsonl").toString()));
+        assertEquals(2, execute("tables", "--page=" + page, out.resolve("results.jsonl").toString()));
     }
 
     private void add(final JvmFlags flags, final String system, final double rate)
@@ -84,11 +84,11 @@ final class EmbeddedBusTest
     {
         assertEquals(0, execute("compare", "--quick", "--against=synod", "--rounds=1", "--starts=1", "--seconds=1",
             "--warm-up-limit=1", "--jvm=-XX:TieredStopAtLevel=1", "--out=" + out), screen::toString);
-        final String text = Files.readString(out.resolve("embedded.md"));
+        final String text = Files.readString(out.resolve("embedded/report.md"));
         assertTrue(text.matches("(?s).*full load \\| warm \\| default flags \\| Synod \\| 1024 \\| [1-9].*"), text);
         assertTrue(text.contains("full load | first 1 s | default flags | Synod | 1024 |"), text);
         assertTrue(text.contains("-XX:TieredStopAtLevel=1 --add-opens"), text);
-        assertEquals(2, Files.readAllLines(out.resolve("embedded.jsonl")).size());
+        assertEquals(2, Files.readAllLines(out.resolve("embedded/results.jsonl")).size());
     }
 
     private int execute(final String... args)
