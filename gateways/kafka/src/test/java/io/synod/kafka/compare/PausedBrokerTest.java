@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.synod.kafka.KafkaCluster;
 import io.synod.testkit.JavaProcess;
 import io.synod.testkit.LoopbackPorts;
 
@@ -109,21 +110,21 @@ final class PausedBrokerTest
     }
 
     /** Waits until a new client, which has no cached leader, gets a response from the partition's leader. */
-    private static void awaitEndOffset(final String server) throws InterruptedException
+    private static void awaitEndOffset(final String server) throws Exception
     {
-        while (true)
+        KafkaCluster.await("the end offset", () ->
         {
             try (Admin admin = Admin.create(
                 Map.of("bootstrap.servers", server, "request.timeout.ms", "3000", "default.api.timeout.ms", "5000")))
             {
                 assertEquals(0, endOffset(admin));
-                return;
+                return true;
             }
             catch (final ExecutionException notYet)
             {
-                Thread.sleep(500);
+                return false;
             }
-        }
+        });
     }
 
     private static long endOffset(final Admin admin) throws ExecutionException, InterruptedException
