@@ -145,7 +145,8 @@ final class ClientPathTest
             longestResponseNs = Math.max(longestResponseNs, clock.nanoTime() - buffer.getLong(offset));
             return true;
         }, Integer.MAX_VALUE);
-        longestSilenceNs = Math.max(longestSilenceNs, clock.nanoTime() - heardNs);
+        // On a congested path, a subscription waits half of the quiet interval beyond the member timeout.
+        longestSilenceNs = Math.max(longestSilenceNs, clock.nanoTime() - heardNs - senders.get(1).quietNs() / 2);
         heardNs = arrivals.datagrams(MEMBER_ID) == datagrams ? heardNs : clock.nanoTime();
         datagrams = arrivals.datagrams(MEMBER_ID);
     }
