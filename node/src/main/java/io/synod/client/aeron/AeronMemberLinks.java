@@ -32,6 +32,7 @@ public final class AeronMemberLinks implements MemberLinks
     /** Null if the connection has no stream of commands. */
     private Arrivals arrivals;
     private boolean isNew;
+    private boolean isPolledAfterOffers;
     /** The membership that a member last reported; null until then. */
     private ClusterMembers reported;
 
@@ -74,6 +75,11 @@ public final class AeronMemberLinks implements MemberLinks
     private SharedLink link(final int memberId)
     {
         return route == null ? shared.channels().link(memberId) : shared.channels().namedLink(memberId);
+    }
+
+    void pollAfterOffers()
+    {
+        isPolledAfterOffers = true;
     }
 
     void settle()
@@ -135,8 +141,9 @@ public final class AeronMemberLinks implements MemberLinks
     public int maxBatchLength(final int memberId)
     {
         // Batching makes commands wait for the next poll. If another thread drives the transport, they can be sent
-        // without a poll, so do not batch.
-        return shared.isDrivenByPolls() ? Math.min(MAX_BATCH_LENGTH, shared.maxCommandLength()) : 0;
+        // without a poll, so batch only if that poll follows at once.
+        return isPolledAfterOffers || shared.isDrivenByPolls() ?
+            Math.min(MAX_BATCH_LENGTH, shared.maxCommandLength()) : 0;
     }
 
     @Override

@@ -138,6 +138,13 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
         return this;
     }
 
+    /** Declares that a poll directly follows each series of offers, so that the commands can be sent as a batch. */
+    public RemoteClient polledAfterOffers()
+    {
+        connection.links().pollAfterOffers();
+        return this;
+    }
+
     /** Keeps the connection and its session alive, however rarely the application polls. */
     public RemoteClient withBackgroundPolling()
     {

@@ -165,7 +165,7 @@ public final class FutureClient implements Agent, AutoCloseable
     public void onStart()
     {
         context.onPolling();
-        client = clients.get();
+        client = clients.get().polledAfterOffers();
         commands.sendOver(client);
         queries.sendOver(client);
     }
