@@ -102,6 +102,11 @@ public final class GuardedLimit implements RightsCheck.Authorizer
         }
     }
 
+    public boolean hasLimit()
+    {
+        return limit != null;
+    }
+
     /** Calls {@link StateLimit#refusalOf}. Returns null if that throws. */
     public DirectBuffer refusalOf(final DirectBuffer buffer, final int offset, final int length)
     {

@@ -553,6 +553,12 @@ final class ReplicaState
         }
 
         @Override
+        public boolean checksCommands()
+        {
+            return limit.hasLimit();
+        }
+
+        @Override
         public DirectBuffer refusalOf(final DirectBuffer buffer, final int offset, final int length)
         {
             return limit.refusalOf(buffer, offset, length);

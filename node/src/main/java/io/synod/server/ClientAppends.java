@@ -119,6 +119,32 @@ final class ClientAppends
             onNoCapacity(connection, requestId, nowNs) : onNotTaken(connection, sessionId, result, nowNs);
     }
 
+    /** See {@link io.synod.transport.client.RunInbox}. Only continues what {@link #append} has just accepted. */
+    int appendRun(
+        final long connectionId,
+        final long sessionId,
+        final long firstRequestId,
+        final DirectBuffer list,
+        final int offset,
+        final int length)
+    {
+        final Connection connection = connections.served(connectionId);
+        if (connection == null || connection.sessionId != sessionId || connection.takenThrough != firstRequestId - 1 ||
+            !throttle.isOff() || services.checksCommands() || services.checkHoldsCommand())
+        {
+            return 0;
+        }
+        final int maxCount = (int)Math.max(0, connection.ackedThrough + maxInFlight - connection.takenThrough);
+        final int count = replica.offerRun(sessionId, firstRequestId, list, offset, length, maxCount);
+        if (count > 0)
+        {
+            commands += count;
+            connection.dropped.clear();
+            connection.takenThrough += count;
+        }
+        return count;
+    }
+
     /** Handles a command that cannot be accepted now. Returns false if it stays in its stream. */
     private boolean onNoCapacity(final Connection connection, final long requestId, final long nowNs)
     {

@@ -18,7 +18,7 @@ import io.synod.transport.client.Alarm;
 import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.MemberStatus;
-import io.synod.transport.client.RequestInbox;
+import io.synod.transport.client.RunInbox;
 import io.synod.transport.client.SkipRequest;
 
 /**
@@ -27,7 +27,7 @@ import io.synod.transport.client.SkipRequest;
  * command is acknowledged once it appears in the session table, which reflects only decided entries. So nothing has to
  * be undone when leadership is lost. Runs on the replica thread, with no sockets and no clock.
  */
-public final class ClientService implements RequestInbox
+public final class ClientService implements RunInbox
 {
     private static final int STEPS_PER_TIMEOUT = 10;
 
@@ -295,6 +295,18 @@ public final class ClientService implements RequestInbox
         final int length)
     {
         return appends.append(connectionId, sessionId, requestId, 1, buffer, offset, length, nowNs);
+    }
+
+    @Override
+    public int onAppendRun(
+        final long connectionId,
+        final long sessionId,
+        final long firstRequestId,
+        final DirectBuffer list,
+        final int offset,
+        final int length)
+    {
+        return appends.appendRun(connectionId, sessionId, firstRequestId, list, offset, length);
     }
 
     @Override

@@ -92,6 +92,12 @@ public interface MemberServices
         return Proposal.NOT_LEADER;
     }
 
+    /** Whether each command must be passed to {@link #refusalOf}. */
+    default boolean checksCommands()
+    {
+        return false;
+    }
+
     /** The substitute for a command that would exceed the state machine's size limit; null to append the command. */
     default DirectBuffer refusalOf(final DirectBuffer buffer, final int offset, final int length)
     {

@@ -13,6 +13,7 @@ import io.synod.protocol.SubscriptionDescriptor;
 import io.synod.session.ProducerClaim;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.RequestInbox;
+import io.synod.transport.client.RunInbox;
 import io.synod.transport.client.SkipRequest;
 import io.synod.transport.keys.Party;
 import io.synod.transport.keys.Party.Right;
@@ -23,7 +24,7 @@ import io.synod.transport.keys.Party.Right;
  * the credentials that opened them. Ids of subscriptions, backups and queries are scoped to a connection. The leader,
  * not this class, checks who owns a named subscription, because undecided entries may have changed the owner.
  */
-public final class RightsCheck implements RequestInbox
+public final class RightsCheck implements RunInbox
 {
     /**
      * The placeholder for a session's owner until this member knows that the session's opening is decided. Until then,
@@ -229,6 +230,20 @@ public final class RightsCheck implements RequestInbox
         final boolean isSame = allowed == buffer;
         return allowed == null || next.onAppend(connectionId, sessionId, requestId,
             allowed, isSame ? offset : 0, isSame ? length : allowed.capacity());
+    }
+
+    /** The commands of a client with credentials are authorized one by one. */
+    @Override
+    public int onAppendRun(
+        final long connectionId,
+        final long sessionId,
+        final long firstRequestId,
+        final DirectBuffer list,
+        final int offset,
+        final int length)
+    {
+        return next instanceof RunInbox runs && senders.get().party().isMember() && begin(connectionId) &&
+            mayUse(sessionId) ? runs.onAppendRun(connectionId, sessionId, firstRequestId, list, offset, length) : 0;
     }
 
     @Override

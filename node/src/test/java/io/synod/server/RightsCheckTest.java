@@ -22,6 +22,7 @@ import io.synod.transport.client.LogNote;
 import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.RequestInbox;
+import io.synod.transport.client.RunInbox;
 import io.synod.transport.client.SkipRequest;
 import io.synod.transport.keys.Grants;
 import io.synod.transport.keys.Party;
@@ -68,12 +69,13 @@ final class RightsCheckTest
     private RequestInbox checkOf(final LogScope scope)
     {
         final RequestInbox next = (RequestInbox)Proxy.newProxyInstance(
-            getClass().getClassLoader(), new Class<?>[]{RequestInbox.class}, (proxy, method, arguments) ->
+            getClass().getClassLoader(), new Class<?>[]{RunInbox.class}, (proxy, method, arguments) ->
             {
                 passedWith = arguments;
                 final boolean isReplaced = instead != null && Stream.of(arguments).anyMatch(instead::equals);
                 passed.add(method.getName() + (isReplaced ? " of " + arguments[arguments.length - 1] : ""));
-                return method.getReturnType() == boolean.class ? true : null;
+                return method.getReturnType() == int.class ? (Object)1 :
+                    method.getReturnType() == boolean.class ? true : null;
             });
         return new RightsCheck(next, scope,
             () -> Sender.of(party), new RightsCheck.Owners(connection -> connectionOwner, session -> owner),
@@ -317,6 +319,17 @@ final class RightsCheckTest
             int.class));
         checked.onAskMachine(1, 1, 0, new UnsafeBuffer(new byte[8]), 0, 8);
         assertEquals(List.of("onAppend of 1", "onAskMachine of 1"), passed);
+    }
+
+    @Test
+    void onlyAMemberCanAppendARunWithoutACheckOfEachCommand()
+    {
+        final DirectBuffer list = new UnsafeBuffer(new byte[8]);
+        assertEquals(1, ((RunInbox)checked).onAppendRun(1, 1, 1, list, 0, 8));
+
+        party = Party.client("billing", Right.parse(ALL));
+
+        assertEquals(0, ((RunInbox)checked).onAppendRun(1, 1, 1, list, 0, 8));
     }
 
     /** Its number can be guessed, and the answers to its commands would go to whoever asks. */

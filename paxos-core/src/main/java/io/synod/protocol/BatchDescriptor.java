@@ -69,7 +69,7 @@ public final class BatchDescriptor
         return buffer.getInt(offset + LENGTH_OFFSET, LITTLE_ENDIAN);
     }
 
-    /** Writes the header and the trailing padding for a command of {@code length} bytes. */
+    /** Writes the header and the trailing padding for a command of {@code length} bytes. Copy the command afterward. */
     public static void putHeader(
         final MutableDirectBuffer buffer,
         final int offset,
@@ -77,17 +77,12 @@ public final class BatchDescriptor
         final long requestId,
         final int length)
     {
+        // The padding is in the last eight bytes. For an empty command, those are the end of the header.
+        buffer.putLong(offset + alignedLength(length) - Long.BYTES, 0);
         buffer.putLong(offset, sessionId, LITTLE_ENDIAN);
         buffer.putLong(offset + REQUEST_ID_OFFSET, requestId, LITTLE_ENDIAN);
         buffer.putInt(offset + LENGTH_OFFSET, length, LITTLE_ENDIAN);
-        buffer.putInt(offset + ZERO_OFFSET, 0, LITTLE_ENDIAN);
-        final int end = offset + HEADER_LENGTH + length;
-        final int limit = offset + alignedLength(length);
-        if (end < limit)
-        {
-            buffer.setMemory(end, limit - end, (byte)0);
-        }
-    }
+        buffer.putInt(offset + ZERO_OFFSET, 0, LITTLE_ENDIAN);    }
 
     /** Writes a {@link EntryKind#SESSION_CLOSE} body. The reason is {@link #CLOSED} or {@link #EXPIRED}. */
     public static void putClose(

@@ -150,6 +150,18 @@ final class Leader extends ReplicaPart
         return result == Proposal.JOURNAL_FULL ? refusalForNoSpace() : result;
     }
 
+    int offerRun(
+        final long sessionId,
+        final long firstRequestId,
+        final DirectBuffer list,
+        final int offset,
+        final int length,
+        final int maxCount)
+    {
+        return refusal(0) != 0 ? 0 :
+            proposer.extend(sessionId, firstRequestId, list, offset, length, maxCount, pipeline.capacity());
+    }
+
     long offerAll(
         final long sessionId, final long firstRequestId, final DirectBuffer list, final int offset, final int length)
     {

@@ -214,6 +214,23 @@ public final class Replica extends ReplicaPart
             leader.offerAll(sessionId, firstRequestId, list, offset, length) : Proposal.NOT_LEADER);
     }
 
+    /**
+     * As {@link #offer} for each of the first commands of a {@link io.synod.protocol.CommandList}, but only while they
+     * are new and fit into the open batch. Returns their number, which is at most {@code maxCount} and may be 0.
+     */
+    public int offerRun(
+        final long sessionId,
+        final long firstRequestId,
+        final DirectBuffer list,
+        final int offset,
+        final int length,
+        final int maxCount)
+    {
+        step.begin();
+        return (int)step.end(
+            memberRole.isLeader() ? leader.offerRun(sessionId, firstRequestId, list, offset, length, maxCount) : 0);
+    }
+
     public long openSession()
     {
         return openSession(0);

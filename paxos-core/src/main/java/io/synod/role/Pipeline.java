@@ -61,6 +61,12 @@ public final class Pipeline
             undecidedBytes + bytes <= limits.windowBytes();
     }
 
+    /** The length in bytes that the next entry may have; negative if the window has no free slot. */
+    public long capacity()
+    {
+        return proposedThrough - decidedThrough < limits.windowSlots() ? limits.windowBytes() - undecidedBytes : -1;
+    }
+
     public long nextSlot()
     {
         return proposedThrough + 1;

@@ -112,7 +112,9 @@ public final class Proposer
         {
             return Proposal.JOURNAL_FULL;
         }
-        return add(sessionId, requestId, buffer, offset, length);
+        put(sessionId, requestId, buffer, offset, length);
+        number(sessionId, requestId, 1);
+        return nextSequence + commandCount - 1;
     }
 
     /**
@@ -131,18 +133,58 @@ public final class Proposer
         {
             return Proposal.JOURNAL_FULL;
         }
-        long sequence = 0;
-        int at = offset;
-        for (long requestId = firstRequestId; at < offset + length; requestId++)
-        {
-            final int commandLength = CommandList.lengthAt(list, at);
-            sequence = add(sessionId, requestId, list, at + CommandList.HEAD_LENGTH, commandLength);
-            at += CommandList.HEAD_LENGTH + commandLength;
-        }
-        return sequence;
+        add(sessionId, firstRequestId, list, offset, length, Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE);
+        return nextSequence + commandCount - 1;
     }
 
-    private long add(
+    /**
+     * Adds the first commands of a {@link CommandList} to the open batch, if they are the session's next requests.
+     * Stops at a command that is too long, or that would make the batch longer than {@code maxLength} bytes or its own
+     * limit. Returns their number.
+     */
+    public int extend(
+        final long sessionId,
+        final long firstRequestId,
+        final DirectBuffer list,
+        final int offset,
+        final int length,
+        final int maxCount,
+        final long maxLength)
+    {
+        return !isOpen || chainSessions.lookUp(sessionId, firstRequestId) != 0 ? 0 : add(sessionId, firstRequestId,
+            list, offset, length, maxCount, limits.maxCommandLength(), (int)Math.min(bodyLimit, maxLength));
+    }
+
+    private int add(
+        final long sessionId,
+        final long firstRequestId,
+        final DirectBuffer list,
+        final int offset,
+        final int length,
+        final int maxCount,
+        final int maxCommandLength,
+        final int maxBodyLength)
+    {
+        int count = 0;
+        for (int at = offset; at < offset + length && count < maxCount; count++)
+        {
+            final int commandLength = CommandList.lengthAt(list, at);
+            if (commandLength > maxCommandLength ||
+                BatchDescriptor.alignedLength(commandLength) > maxBodyLength - bodyLength)
+            {
+                break;
+            }
+            put(sessionId, firstRequestId + count, list, at + CommandList.HEAD_LENGTH, commandLength);
+            at += CommandList.HEAD_LENGTH + commandLength;
+        }
+        if (count > 0)
+        {
+            number(sessionId, firstRequestId, count);
+        }
+        return count;
+    }
+
+    private void put(
         final long sessionId, final long requestId, final DirectBuffer buffer, final int offset, final int length)
     {
         final MutableDirectBuffer body = journal.bodyBuffer();
@@ -150,8 +192,13 @@ public final class Proposer
         BatchDescriptor.putHeader(body, at, sessionId, requestId, length);
         body.putBytes(at + BatchDescriptor.HEADER_LENGTH, buffer, offset, length);
         bodyLength += BatchDescriptor.alignedLength(length);
-        chainSessions.onCommand(sessionId, requestId, nextSequence + commandCount, batchTimeNs);
-        return nextSequence + commandCount++;
+    }
+
+    /** Gives the next sequences to commands that were just put into the batch. */
+    private void number(final long sessionId, final long firstRequestId, final int count)
+    {
+        chainSessions.onCommands(sessionId, firstRequestId, nextSequence + commandCount, count, batchTimeNs);
+        commandCount += count;
     }
 
     /** Looks a request up in the chain, as {@link SessionTable#lookUp} does. */

@@ -159,25 +159,35 @@ public final class SessionTable
         return sequence > 0 ? sequence : Proposal.REQUEST_FORGOTTEN;
     }
 
-    /**
-     * Records a request that is now in the log. It must directly follow the session's last request, or the log would
-     * contain a duplicate or a gap.
-     */
     public void onCommand(final long sessionId, final long requestId, final long sequence, final long timeNs)
+    {
+        onCommands(sessionId, requestId, sequence, 1, timeNs);
+    }
+
+    /**
+     * Records requests that are now in the log, with consecutive ids and sequences. The first must directly follow the
+     * session's last request, or the log would contain a duplicate or a gap.
+     */
+    public void onCommands(
+        final long sessionId, final long requestId, final long sequence, final int count, final long timeNs)
     {
         final int i = find(sessionId);
         Verify.that(i != NOT_FOUND, "a command in the log belongs to an open session", sessionId, requestId);
         Verify.that(
             requestId == lastRequestIds[i] + 1, "each request is in the log once, in order", sessionId, requestId);
         beforeChange(i);
-        lastRequestIds[i] = requestId;
         lastTimesNs[i] = timeNs;
-        fitRing(i, requestId);
-        sequenceAt(i, requestId, sequence);
-        if ((requestId & rememberedRequests - 1) == 0)
+        fitRing(i, requestId + count - 1);
+        for (int k = 0; k < count; k++)
         {
-            producers.saveSequences(this, i);
+            sequenceAt(i, requestId + k, sequence + k);
+            if ((requestId + k & rememberedRequests - 1) == 0)
+            {
+                lastRequestIds[i] = requestId + k;
+                producers.saveSequences(this, i);
+            }
         }
+        lastRequestIds[i] = requestId + count - 1;
     }
 
     /**
@@ -327,14 +337,22 @@ public final class SessionTable
 
     private void onBatch(final Entry entry)
     {
+        final DirectBuffer body = entry.buffer();
         int at = entry.offset();
-        long sequence = entry.firstSequence();
-        for (int i = 0, count = entry.commandCount(); i < count; i++)
+        for (int done = 0; done < entry.commandCount();)
         {
-            final long sessionId = BatchDescriptor.sessionId(entry.buffer(), at);
-            onCommand(sessionId, BatchDescriptor.requestId(entry.buffer(), at), sequence, entry.timeNs());
-            at += BatchDescriptor.alignedLength(BatchDescriptor.length(entry.buffer(), at));
-            sequence++;
+            final long sessionId = BatchDescriptor.sessionId(body, at);
+            final long requestId = BatchDescriptor.requestId(body, at);
+            int count = 0;
+            do
+            {
+                at += BatchDescriptor.alignedLength(BatchDescriptor.length(body, at));
+                count++;
+            }
+            while (done + count < entry.commandCount() && BatchDescriptor.sessionId(body, at) == sessionId &&
+                BatchDescriptor.requestId(body, at) == requestId + count);
+            onCommands(sessionId, requestId, entry.firstSequence() + done, count, entry.timeNs());
+            done += count;
         }
     }
 

@@ -44,6 +44,8 @@ final class BatchDescriptorTest
             final UnsafeBuffer buffer = new UnsafeBuffer(new byte[64]);
             buffer.setMemory(0, 64, (byte)0xFF);
             BatchDescriptor.putHeader(buffer, 0, 1, 1, length);
+            buffer.setMemory(BatchDescriptor.HEADER_LENGTH, length, (byte)0xFF);
+            assertEquals(length, BatchDescriptor.length(buffer, 0));
             final int end = BatchDescriptor.HEADER_LENGTH + length;
             final int limit = BatchDescriptor.alignedLength(length);
             for (int i = 0; i < 64; i++)

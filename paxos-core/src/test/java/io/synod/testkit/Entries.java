@@ -79,8 +79,8 @@ public final class Entries
         int length = 0;
         for (final long requestId : requestIds)
         {
-            body.putLong(length + BatchDescriptor.HEADER_LENGTH, requestId);
             BatchDescriptor.putHeader(body, length, sessionId, requestId, Long.BYTES);
+            body.putLong(length + BatchDescriptor.HEADER_LENGTH, requestId);
             length += BatchDescriptor.alignedLength(Long.BYTES);
         }
         return sealed(base(slot, ballot)

@@ -186,6 +186,12 @@ final class SimApplier implements MemberServices
     }
 
     @Override
+    public boolean checksCommands()
+    {
+        return mailbox.limit().hasLimit();
+    }
+
+    @Override
     public DirectBuffer refusalOf(final DirectBuffer buffer, final int offset, final int length)
     {
         return mailbox.limit().refusalOf(buffer, offset, length);

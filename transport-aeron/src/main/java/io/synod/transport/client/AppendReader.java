@@ -38,11 +38,14 @@ final class AppendReader
     /** For each connection, the first request of a batch for which the inbox had no capacity. */
     private final Long2LongHashMap retainedRequests = new Long2LongHashMap(NOTHING);
     private final RequestInbox inbox;
+    /** The same inbox; null if it takes only single commands. */
+    private final RunInbox runInbox;
     private boolean isTaken;
 
     AppendReader(final RequestInbox inbox)
     {
         this.inbox = inbox;
+        runInbox = inbox instanceof RunInbox runs ? runs : null;
     }
 
     static boolean isAppend(final int templateId)
@@ -123,16 +126,30 @@ final class AppendReader
     {
         final long sessionId = batch.sessionId();
         long requestId = batch.requestId();
+        // The requests before this one need no call.
+        long takenLimit = retained;
+        RunInbox runs = runInbox;
         for (int at = from; at < limit; requestId++)
         {
             final int length = buffer.getInt(at, BodyDecoder.BYTE_ORDER);
-            at += LENGTH_LENGTH;
-            if (requestId >= retained && !inbox.onAppend(connectionId, sessionId, requestId, buffer, at, length))
+            final int offset = at + LENGTH_LENGTH;
+            at = offset + length;
+            if (requestId < takenLimit)
+            {
+                continue;
+            }
+            if (!inbox.onAppend(connectionId, sessionId, requestId, buffer, offset, length))
             {
                 retain(connectionId, requestId);
                 return false;
             }
-            at += length;
+            if (runs != null && at < limit)
+            {
+                final int taken = runs.onAppendRun(connectionId, sessionId, requestId + 1, buffer, at, limit - at);
+                takenLimit = requestId + 1 + taken;
+                // What has prevented this run probably applies to the rest of the batch too.
+                runs = taken == 0 ? null : runs;
+            }
         }
         return true;
     }

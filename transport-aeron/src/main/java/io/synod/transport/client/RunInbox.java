@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transport.client;
+
+import io.synod.annotation.Internal;
+import org.agrona.DirectBuffer;
+
+/**
+ * A {@link RequestInbox} that can also take a <i>run</i>: consecutive commands of one batch, which need their checks
+ * only once. The effect is the same as that of {@link RequestInbox#onAppend} for each command.
+ */
+@Internal
+public interface RunInbox extends RequestInbox
+{
+    /**
+     * Takes the first commands of a valid {@link io.synod.protocol.CommandList}, up to one that needs to be handled
+     * separately.
+     *
+     * @return the number of commands that were taken, which may be 0.
+     */
+    int onAppendRun(long connectionId, long sessionId, long firstRequestId, DirectBuffer list, int offset, int length);
+}
