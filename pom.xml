@@ -117,6 +117,8 @@
              packages also have internal types; requires-*: Agrona and Aeron are automatic modules. -->
         <synod.moduleLint>-module,-exports,-missing-explicit-ctor,-requires-automatic,-requires-transitive-automatic</synod.moduleLint>
         <synod.failOnWarning>true</synod.failOnWarning>
+        <!-- The modules of the log's hot path set this to false. See config/LimitInlining.java. -->
+        <synod.defaultInlining>true</synod.defaultInlining>
 
         <!-- Javadoc of other artifacts, for the profile "release". Unpack it beside each other, each into a directory
              with the name of its artifact: then the pages lead to each other. -->
@@ -137,6 +139,7 @@
         <agrona.version>2.6.1</agrona.version>
         <!-- The oldest supported version. The same jars run on all that docs/reference/releases.md lists. -->
         <aeron.version>1.51.0</aeron.version>
+        <asm.version>9.11.1</asm.version>
         <sbe.version>1.38.1</sbe.version>
         <chronicle.map.version>2026.1</chronicle.map.version>
         <chronicle.queue.version>2026.4</chronicle.queue.version>
@@ -663,6 +666,7 @@
                                     <sourceDirectory>${project.basedir}/src/test/java</sourceDirectory>
                                     <!-- Scripts compile these outside the build. -->
                                     <sourceDirectory>${project.basedir}/.mvn</sourceDirectory>
+                                    <sourceDirectory>${project.basedir}/config</sourceDirectory>
                                     <sourceDirectory>${project.basedir}/src/packaging</sourceDirectory>
                                     <sourceDirectory>${project.basedir}/systems</sourceDirectory>
                                 </sourceDirectories>
@@ -676,6 +680,35 @@
             <plugin>
                 <groupId>org.codehaus.mojo</groupId>
                 <artifactId>flatten-maven-plugin</artifactId>
+            </plugin>
+            <plugin>
+                <artifactId>maven-antrun-plugin</artifactId>
+                <dependencies>
+                    <dependency>
+                        <groupId>org.ow2.asm</groupId>
+                        <artifactId>asm</artifactId>
+                        <version>${asm.version}</version>
+                    </dependency>
+                </dependencies>
+                <executions>
+                    <execution>
+                        <id>limit-inlining</id>
+                        <phase>process-classes</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <skip>${synod.defaultInlining}</skip>
+                            <target>
+                                <java sourcefile="${maven.multiModuleProjectDirectory}/config/LimitInlining.java"
+                                      fork="true" failonerror="true" classpathref="maven.plugin.classpath">
+                                    <jvmarg value="-XX:TieredStopAtLevel=1"/>
+                                    <arg value="${project.build.outputDirectory}"/>
+                                </java>
+                            </target>
+                        </configuration>
+                    </execution>
+                </executions>
             </plugin>
             <plugin>
                 <!-- Of this pom alone: no published one refers to it. -->

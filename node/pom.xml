@@ -13,6 +13,7 @@
     <description>Synod in your program: embedded members and remote clients of a totally ordered, replicated log</description>
 
     <properties>
+        <synod.defaultInlining>false</synod.defaultInlining>
         <synod.moduleName>io.synod.node</synod.moduleName>
         <synod.nothingAlone>false</synod.nothingAlone>
         <synod.keysOfTests>${synod.testKeys}</synod.keysOfTests>

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Label;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+
+/**
+ * A build step that keeps HotSpot's C2 from inlining all but the small methods in a directory of classes. It appends
+ * unreachable instructions to a method until that is too long to be inlined. So these classes compile as they would
+ * with {@code -XX:FreqInlineSize=50}, in any JVM, and no other class is affected. The classes also work without this
+ * step. The reasons are in {@code docs/internals/design-decisions.md}.
+ */
+public final class LimitInlining extends ClassVisitor
+{
+    /** Methods up to this length in bytes stay as they are. */
+    private static final int SMALL_LENGTH = 50;
+    /** The default of {@code FreqInlineSize}: C2 inlines no longer method. */
+    private static final int INLINED_LENGTH = 325;
+
+    private boolean isChanged;
+
+    private LimitInlining(final ClassWriter writer)
+    {
+        super(Opcodes.ASM9, writer);
+    }
+
+    public static void main(final String[] args) throws IOException
+    {
+        final List<Path> classes;
+        try (Stream<Path> files = Files.walk(Path.of(args[0])))
+        {
+            classes = files.filter(file -> file.toString().endsWith(".class")).toList();
+        }
+        for (final Path file : classes)
+        {
+            final ClassWriter writer = new ClassWriter(0);
+            final LimitInlining visitor = new LimitInlining(writer);
+            new ClassReader(Files.readAllBytes(file)).accept(visitor, 0);
+            if (visitor.isChanged)
+            {
+                Files.write(file, writer.toByteArray());
+            }
+        }
+    }
+
+    @Override
+    public MethodVisitor visitMethod(
+        final int access, final String name, final String descriptor, final String signature, final String[] thrown)
+    {
+        final MethodVisitor method = super.visitMethod(access, name, descriptor, signature, thrown);
+        // An allocation can be eliminated only if its constructor is inlined.
+        return name.startsWith("<") ? method : new Padding(method);
+    }
+
+    private final class Padding extends MethodVisitor
+    {
+        private Padding(final MethodVisitor next)
+        {
+            super(Opcodes.ASM9, next);
+        }
+
+        @Override
+        public void visitMaxs(final int maxStack, final int maxLocals)
+        {
+            final Label end = new Label();
+            visitLabel(end);
+            if (end.getOffset() <= SMALL_LENGTH || end.getOffset() > INLINED_LENGTH)
+            {
+                super.visitMaxs(maxStack, maxLocals);
+                return;
+            }
+            // The verifier checks unreachable code too. It needs a frame, and an instruction that leaves the method.
+            visitFrame(Opcodes.F_FULL, 0, null, 1, new Object[]{"java/lang/Throwable"});
+            for (int length = end.getOffset(); length < INLINED_LENGTH; length++)
+            {
+                visitInsn(Opcodes.NOP);
+            }
+            visitInsn(Opcodes.ATHROW);
+            super.visitMaxs(Math.max(1, maxStack), maxLocals);
+            isChanged = true;
+        }
+    }
+}
