@@ -107,8 +107,32 @@ public final class Sleepers
 
     private final class Poller extends Sleeper
     {
-        /** Catches a wake-up that arrives just before this thread starts to wait on the sockets. */
+        /** Catches a wake-up that arrives just before the sleep, and saves further ones until the thread runs. */
         private final AtomicBoolean isWoken = new AtomicBoolean();
+        /** Set by each {@link #wake}, also while the thread is awake. */
+        private volatile boolean mayHaveWork;
+
+        @Override
+        public void wake()
+        {
+            super.wake();
+            if (!mayHaveWork)
+            {
+                mayHaveWork = true;
+            }
+        }
+
+        @Override
+        boolean pollWakeUp()
+        {
+            if (mayHaveWork)
+            {
+                mayHaveWork = false;
+                return true;
+            }
+            // Nothing reports a datagram to the threads that run the media driver.
+            return sockets != null;
+        }
 
         @Override
         public void sleep(final long maxNs)
@@ -128,7 +152,7 @@ public final class Sleepers
                     atSockets.set(null);
                 }
             }
-            else
+            else if (!isWoken.getAndSet(false))
             {
                 super.sleep(maxNs);
             }
@@ -139,6 +163,10 @@ public final class Sleepers
         @Override
         void unpark(final Thread sleeping)
         {
+            if (isWoken.get())
+            {
+                return;
+            }
             isWoken.set(true);
             super.unpark(sleeping);
             final Sleeper socketSleeper = sockets;

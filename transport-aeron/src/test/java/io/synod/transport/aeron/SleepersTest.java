@@ -10,7 +10,9 @@ import java.net.SocketException;
 import java.nio.channels.DatagramChannel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 import io.aeron.Publication;
 import io.aeron.Subscription;
@@ -60,6 +62,24 @@ final class SleepersTest
             thread.join();
         }
         driver.close();
+    }
+
+    /** Later wake-ups are skipped while one is pending, so that one must not depend on the thread's permit. */
+    @Test
+    void aWakeUpSurvivesAnotherParkOfTheThread()
+    {
+        final Sleeper sleeper = new Sleepers().add();
+        sleeper.prepare();
+        assertFalse(sleeper.pollWakeUp());
+        CompletableFuture.runAsync(sleeper::wake).join();
+        LockSupport.parkNanos(1);
+        final long startNs = System.nanoTime();
+
+        sleeper.sleep(LONG_NS);
+
+        assertTrue(System.nanoTime() - startNs < SOON_NS);
+        assertTrue(sleeper.pollWakeUp());
+        assertFalse(sleeper.pollWakeUp());
     }
 
     private void start(final Runnable action)
