@@ -29,6 +29,12 @@ final class AppendFuture<T> extends ExplainedFuture<T>
         /** Called when the callbacks start. */
         void onCallbacks(int answerLength);
 
+        /** Called when a callback is attached after the outcome was set, but before the callbacks have started. */
+        default void onLateCallback()
+        {
+            // Only a queue delays callbacks.
+        }
+
         /** Called with 1 before a thread waits for the outcome, and with -1 afterwards. */
         default void onWaiting(final int change)
         {
@@ -66,6 +72,22 @@ final class AppendFuture<T> extends ExplainedFuture<T>
         }
     }
 
+    boolean hasCallbacks()
+    {
+        return getNumberOfDependents() > 0;
+    }
+
+    /** Called by each method of this future that attaches a callback. */
+    @Override
+    public <U> CompletableFuture<U> newIncompleteFuture()
+    {
+        if (outcome.isDone() && !super.isDone())
+        {
+            owner.onLateCallback();
+        }
+        return super.newIncompleteFuture();
+    }
+
     /** Runs the callbacks. Call this once, after {@link #settle}. */
     void runCallbacks()
     {
@@ -93,7 +115,8 @@ final class AppendFuture<T> extends ExplainedFuture<T>
     /** Why the command failed; null if it succeeded. Call this only after {@link #settle}. */
     private Throwable failure()
     {
-        return outcome.handle((final T value, final Throwable reason) -> reason).join();
+        return outcome.isCompletedExceptionally() ?
+            outcome.handle((final T value, final Throwable reason) -> reason).join() : null;
     }
 
     @Override

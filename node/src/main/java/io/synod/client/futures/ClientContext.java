@@ -3,10 +3,14 @@ package io.synod.client.futures;
 
 import java.util.concurrent.atomic.AtomicInteger;
 
+import org.agrona.concurrent.SystemNanoClock;
+
 /** What the queues of a client and of its children share: their threads and their memory. Thread-safe. */
 final class ClientContext
 {
     final Callbacks callbacks;
+    /** Only for the polling thread. */
+    final CallbackWakeUps wakeUps;
     final QueueCapacity.Budgets budgets;
     private final AtomicInteger waitingCallbacks = new AtomicInteger();
     private volatile Thread poller;
@@ -19,6 +23,7 @@ final class ClientContext
     ClientContext(final Callbacks callbacks, final QueueCapacity.Budgets budgets)
     {
         this.callbacks = callbacks;
+        wakeUps = new CallbackWakeUps(callbacks::wake, SystemNanoClock.INSTANCE);
         this.budgets = budgets;
     }
 

@@ -177,6 +177,12 @@ final class QueueCapacity implements AppendFuture.Owner
     }
 
     @Override
+    public void onLateCallback()
+    {
+        context.callbacks.wake();
+    }
+
+    @Override
     public void onWaiting(final int change)
     {
         context.onWaiting(change);

@@ -53,7 +53,6 @@ public final class RequestQueue implements AckHandler, AnswerHandler
 
     private final Long2ObjectHashMap<Request<?>> sent = new Long2ObjectHashMap<>();
     private RemoteClient client;
-    private boolean hasSettled;
     /** The request that was removed from the queue, but not sent yet. */
     private Request<?> next;
 
@@ -280,19 +279,6 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         client = newClient;
     }
 
-    /**
-     * Starts the callbacks of the futures that got their results. Call this once after each poll, because waking a
-     * thread for each future would cost more than completing it.
-     */
-    void wakeCallbacks()
-    {
-        if (hasSettled)
-        {
-            hasSettled = false;
-            callbacks.wake();
-        }
-    }
-
     /** Sends the added requests. {@code obstacle} is why nothing can be sent: a code of {@link Appender}, or 0. */
     int send(final long obstacle)
     {
@@ -332,7 +318,7 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         if (requestId == ProducerCore.DUPLICATE)
         {
             onAck(next, client.core().producer().sequenceOf(next.number));
-            hasSettled = true;
+            context.wakeUps.onSettled(next.future.hasCallbacks());
             return true;
         }
         final RuntimeException rejection = rejection(next, requestId, client.core().inFlight());
@@ -435,7 +421,7 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         if (request != null && !request.outcome.isAnswer())
         {
             onAck(request, sequence);
-            onSettled(requestId);
+            onSettled(requestId, request);
         }
     }
 
@@ -449,14 +435,14 @@ public final class RequestQueue implements AckHandler, AnswerHandler
             final byte[] answer = new byte[length];
             buffer.getBytes(offset, answer);
             onAnswer(request, answer, null);
-            onSettled(requestId);
+            onSettled(requestId, request);
         }
     }
 
-    private void onSettled(final long requestId)
+    private void onSettled(final long requestId, final Request<?> request)
     {
         sent.remove(requestId);
-        hasSettled = true;
+        context.wakeUps.onSettled(request.future.hasCallbacks());
     }
 
     @Override

@@ -41,6 +41,33 @@ final class AppendFutureTest
     }
 
     @Test
+    void aCallbackThatIsAttachedAfterTheOutcomeWakesTheCallbacks()
+    {
+        final Semaphore wakeUps = new Semaphore(0);
+        final AppendFuture<Long> late = new AppendFuture<>(new AppendFuture.Owner()
+        {
+            @Override
+            public void onCallbacks(final int answerLength)
+            {
+                room.release();
+            }
+
+            @Override
+            public void onLateCallback()
+            {
+                wakeUps.release();
+            }
+        }, () -> WaitCause.NONE);
+        late.settle(5L, null);
+        assertFalse(late.hasCallbacks());
+
+        assertFalse(late.thenApply(sequence -> sequence).isDone());
+
+        assertEquals(1, wakeUps.availablePermits());
+        assertTrue(late.hasCallbacks());
+    }
+
+    @Test
     void tellsItsFailureBeforeCallbacksRun()
     {
         final Throwable reason = new IllegalStateException("as of a log that was closed");
