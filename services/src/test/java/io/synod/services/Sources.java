@@ -26,8 +26,21 @@ final class Sources
     /** Each source's first class names its file. Returns a loader for the directory. */
     static URLClassLoader compile(final Path directory, final List<String> sources) throws IOException
     {
-        final List<String> arguments = new ArrayList<>(List.of("-proc:none", "-cp",
+        return compile(directory, sources, "-proc:none");
+    }
+
+    /** Like {@link #compile}, and runs Lombok. */
+    static URLClassLoader compileWithLombok(final Path directory, final List<String> sources) throws IOException
+    {
+        return compile(directory, sources, "-processor", "lombok.launch.AnnotationProcessorHider$AnnotationProcessor");
+    }
+
+    private static URLClassLoader compile(final Path directory, final List<String> sources, final String... options)
+        throws IOException
+    {
+        final List<String> arguments = new ArrayList<>(List.of("-cp",
             System.getProperty("java.class.path"), "-d", Files.createDirectories(directory).toString()));
+        arguments.addAll(List.of(options));
         for (final String source : sources)
         {
             final String name = NAME.matcher(source).results().findFirst().orElseThrow().group(1);
