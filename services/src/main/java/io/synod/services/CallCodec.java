@@ -9,12 +9,14 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParseException;
@@ -23,13 +25,13 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.io.SerializedString;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.ObjectWriter;
 
 import io.synod.Consistency;
 import io.synod.OrderedLog;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.services.calls.Codec;
+import io.synod.services.calls.CodecException;
 import io.synod.services.json.JsonOutput;
 import io.synod.services.json.JsonText;
 import io.synod.services.json.Mappers;
@@ -49,20 +51,38 @@ final class CallCodec<T>
 
     private static final ThreadLocal<JsonOutput> OUTPUT = ThreadLocal.withInitial(JsonOutput::new);
 
-    /** An encoded call. */
+    /**
+     * An encoded call.
+     *
+     * @param request  null if the call has only its released form; {@code failure} says why.
+     * @param released its form for {@link ReleasedCalls}; null if that is the same, or if there is none.
+     */
     @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
-    record Encoded(ServiceMethod method, ObjectReader results, byte[] request)
+    record Encoded(
+        ServiceMethod method, boolean hasResult, byte[] request, byte[] released, IllegalArgumentException failure)
     {
+        Encoded withoutResult()
+        {
+            return new Encoded(method, false, request, released, failure);
+        }
+
+        Encoded with(final IdempotencyKey key)
+        {
+            final UnaryOperator<byte[]> wrap = form -> form == null ? null : Envelope.wrap(Envelope.headOf(key), form);
+            return new Encoded(method, hasResult, wrap.apply(request), wrap.apply(released), failure);
+        }
     }
 
     /** {@code placeholder} is what a call returns while it is only recorded. */
-    private record Remote(
-        ServiceMethod method,
-        SerializedString name,
-        List<ObjectWriter> arguments,
-        ObjectReader results,
-        Object placeholder)
+    private record Remote(ServiceMethod method, SerializedString name, List<Codec> parameters, Object placeholder)
     {
+    }
+
+    /** Writes one argument. */
+    @FunctionalInterface
+    private interface ArgumentWriter
+    {
+        void write(Remote remote, int index, Object argument, JsonGenerator out) throws IOException;
     }
 
     /** Handles the calls of a proxy that go to the members. */
@@ -76,6 +96,7 @@ final class CallCodec<T>
 
     private final Class<T> type;
     private final ObjectMapper mapper;
+    private final boolean hasReleasedForms;
     private final Map<String, Remote> methods = new HashMap<>();
 
     private CallCodec(final Class<T> type)
@@ -83,12 +104,12 @@ final class CallCodec<T>
         this.type = type;
         service = ServiceInterface.of(type);
         mapper = Mappers.forClients(service.schema);
+        hasReleasedForms = service.mapping.codecs.differsFromJackson();
         for (final ServiceMethod method : service.methods.values())
         {
             final Class<?> returned = method.method.getReturnType();
             methods.put(method.method.getName(), new Remote(method, new SerializedString(method.name),
-                method.parameters.stream().map(parameter -> mapper.writerFor(parameter.type())).toList(),
-                method.isVoid() ? null : mapper.readerFor(method.result.type()),
+                service.mapping.methods.get(method).parameters(),
                 returned.isPrimitive() && !method.isVoid() ? Array.get(Array.newInstance(returned, 1), 0) : null));
         }
     }
@@ -99,6 +120,11 @@ final class CallCodec<T>
         return (CallCodec<T>)KNOWN.get(Objects.requireNonNull(type, "service must not be null"));
     }
 
+    boolean hasReleasedForms()
+    {
+        return hasReleasedForms;
+    }
+
     /** Returns an implementation of the interface. Default methods without an annotation run locally. */
     @SuppressWarnings("ReferenceEquality")
     T proxy(final Sender sender)
@@ -106,7 +132,9 @@ final class CallCodec<T>
         final InvocationHandler handler = (proxy, method, arguments) ->
         {
             final Remote remote = methods.get(method.getName());
-            if (remote != null && remote.method.method.equals(method))
+            // An abstract method with this name is the same one, as a generic parent declares it.
+            if (remote != null && (remote.method.method.equals(method) ||
+                (!method.isDefault() && method.getDeclaringClass() != Object.class)))
             {
                 return sender.send(encode(remote, arguments));
             }
@@ -128,6 +156,17 @@ final class CallCodec<T>
         CallCodec.class.getModule().addReads(declaring.getModule());
         return MethodHandles.privateLookupIn(declaring, MethodHandles.lookup()).unreflectSpecial(method, declaring)
             .asFixedArity().bindTo(proxy).invokeWithArguments(arguments == null ? new Object[0] : arguments);
+    }
+
+    /** Returns the bytes of a call, for members of this release. */
+    byte[] bytesOf(final ServiceClient.Action<T> action)
+    {
+        final Encoded call = recordAction(action);
+        if (call.request == null)
+        {
+            throw call.failure;
+        }
+        return call.request;
     }
 
     /** Returns the one call that a function makes. */
@@ -180,42 +219,73 @@ final class CallCodec<T>
 
     private Encoded encode(final Remote remote, final Object[] arguments)
     {
-        final JsonOutput output = OUTPUT.get();
+        final ServiceMethod method = remote.method;
+        for (int i = 0; i < remote.parameters.size(); i++)
+        {
+            if (arguments[i] == null &&
+                (method.parameters.get(i).isOptional() || !remote.parameters.get(i).acceptsNull()))
+            {
+                throw new NullPointerException("argument " + (i + 1) + " of " + method.name +
+                    " must not be null: declare it as an Optional if it can be absent");
+            }
+        }
+        final byte[] released = hasReleasedForms && method.released != null ? releasedForm(remote, arguments) : null;
         try
         {
-            final JsonGenerator out = output.begin();
-            out.writeStartObject();
-            out.writeFieldName(remote.name);
-            out.writeStartArray();
-            for (int i = 0; i < remote.arguments.size(); i++)
-            {
-                if (arguments[i] instanceof String text)
-                {
-                    out.writeString(text);
-                }
-                else if (arguments[i] instanceof Long number)
-                {
-                    out.writeNumber(number.longValue());
-                }
-                else if (arguments[i] != null)
-                {
-                    remote.arguments.get(i).writeValue(out, remote.method.parameters.get(i).unwrap(arguments[i]));
-                }
-                else
-                {
-                    throw new NullPointerException("argument " + (i + 1) + " of " + remote.method.name +
-                        " must not be null: declare it as an Optional if it can be absent");
-                }
-            }
-            out.writeEndArray();
-            out.writeEndObject();
-            return new Encoded(remote.method, remote.results, output.endAndCopy());
+            final byte[] request = write(remote, arguments, CallCodec::writeArgument);
+            return new Encoded(method, !method.isVoid(), request,
+                released == null || Arrays.equals(request, released) ? null : ReleasedCalls.marked(released), null);
         }
         catch (final IOException ex)
         {
-            throw new IllegalArgumentException(
-                "the arguments of " + remote.method.name + " cannot be encoded: " + ex.getMessage(), ex);
+            final IllegalArgumentException failure = new IllegalArgumentException(
+                "the arguments of " + method.name + " cannot be encoded: " + ex.getMessage(), ex);
+            if (released == null)
+            {
+                throw failure;
+            }
+            return new Encoded(method, !method.isVoid(), null, ReleasedCalls.marked(released), failure);
         }
+    }
+
+    private static void writeArgument(
+        final Remote remote, final int index, final Object argument, final JsonGenerator out) throws IOException
+    {
+        remote.parameters.get(index).write(argument, out);
+    }
+
+    /** Returns null if Jackson cannot write the arguments. */
+    private byte[] releasedForm(final Remote called, final Object[] arguments)
+    {
+        try
+        {
+            return write(called, arguments, (remote, index, argument, out) ->
+            {
+                final ServiceMethod.Value parameter = remote.method.released.parameters().get(index);
+                mapper.writerFor(parameter.type()).writeValue(out, parameter.unwrap(argument));
+            });
+        }
+        catch (final IOException ex)
+        {
+            return null;
+        }
+    }
+
+    private static byte[] write(final Remote remote, final Object[] arguments, final ArgumentWriter writer)
+        throws IOException
+    {
+        final JsonOutput output = OUTPUT.get();
+        final JsonGenerator out = output.begin();
+        out.writeStartObject();
+        out.writeFieldName(remote.name);
+        out.writeStartArray();
+        for (int i = 0; i < remote.parameters.size(); i++)
+        {
+            writer.write(remote, i, arguments[i], out);
+        }
+        out.writeEndArray();
+        out.writeEndObject();
+        return output.endAndCopy();
     }
 
     /** Sends a call. The consistency applies to a query. */
@@ -257,12 +327,13 @@ final class CallCodec<T>
         {
             return new Result<>(null, sequence);
         }
-        final Object value = sequence != null && call.results != null && in.skip(",\"result\":") ?
+        final Object value = sequence != null && call.hasResult && in.skip(",\"result\":") ?
             in.read(call.method.result.type().getRawClass()) : null;
         return value != null && in.endsWith("}") ?
             new Result<>((R)call.method.result.wrap(value), sequence) : decodeAny(call, response);
     }
 
+    @SuppressWarnings("unchecked")
     private <R> Result<R> decodeAny(final Encoded call, final byte[] response) throws Exception
     {
         final Exception failure;
@@ -272,11 +343,10 @@ final class CallCodec<T>
             final String field = in.nextFieldName();
             if (!RequestRunner.ERROR.equals(field))
             {
-                return new Result<>(field == null || call.results == null ? null : readResult(call, in), sequence);
+                return new Result<>(
+                    field == null || !call.hasResult ? null : (R)readResult(call.method, in, response), sequence);
             }
-            final String error = in.nextTextValue();
-            in.nextFieldName();
-            failure = call.method.exceptionOf(String.valueOf(error), in.nextTextValue());
+            failure = readError(call.method, in);
         }
         catch (final IOException ex)
         {
@@ -300,11 +370,50 @@ final class CallCodec<T>
         return in.nextLongValue(0);
     }
 
-    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
-    private static <R> R readResult(final Encoded call, final JsonParser in) throws IOException
+    private Object readResult(final ServiceMethod method, final JsonParser in, final byte[] response) throws IOException
     {
-        in.nextToken();
-        return (R)call.method.result.wrap(call.results.readValue(in));
+        try
+        {
+            in.nextToken();
+            return service.mapping.methods.get(method).result().read(in);
+        }
+        catch (final CodecException ex)
+        {
+            if (!hasReleasedForms || method.released == null)
+            {
+                throw ex;
+            }
+            try (JsonParser again = parserOf(response, 0, response.length))
+            {
+                readSequence(again);
+                again.nextValue();
+                final ServiceMethod.Value result = method.released.result();
+                return result.wrap(mapper.readerFor(result.type()).readValue(again));
+            }
+        }
+    }
+
+    private Exception readError(final ServiceMethod method, final JsonParser in) throws IOException
+    {
+        final String error = String.valueOf(in.nextTextValue());
+        in.nextFieldName();
+        final String message = in.nextTextValue();
+        for (final Class<?> declared : method.exceptions)
+        {
+            if (declared.getSimpleName().equals(error))
+            {
+                in.nextValue();
+                try
+                {
+                    return service.mapping.exceptions.get(declared).read(message, in);
+                }
+                catch (final ReflectiveOperationException ex)
+                {
+                    return SynodException.unsafeToRetry(Reason.REJECTED, error + ": " + message, ex);
+                }
+            }
+        }
+        return Refusal.toException(error, message, method.isCommand);
     }
 
     /** Returns the exception for a response to a query for events that is not a page. */
@@ -343,12 +452,33 @@ final class CallCodec<T>
                 throw new JsonParseException(in, "this client does not know the event " + name);
             }
             in.nextToken();
-            return found != null && wanted.isAssignableFrom(found) ? wanted.cast(mapper.readValue(in, found)) : null;
+            return found != null && wanted.isAssignableFrom(found) ? wanted.cast(readEvent(found, in, json)) : null;
         }
         catch (final IOException ex)
         {
             throw new SynodException(Reason.UNDECODABLE, "an event cannot be decoded: upgrade this client to the " +
                 "service's newest types, and resume at the stream's position", ex);
+        }
+    }
+
+    private Object readEvent(final Class<?> found, final JsonParser in, final ByteBuffer json) throws IOException
+    {
+        try
+        {
+            return service.mapping.events.get(found).read(in);
+        }
+        catch (final CodecException ex)
+        {
+            if (!hasReleasedForms || !service.schema.has(ServiceInterface.eventElement(found.getSimpleName())))
+            {
+                throw ex;
+            }
+            try (JsonParser again = parserOf(json.array(), json.arrayOffset(), json.capacity()))
+            {
+                again.nextToken();
+                again.nextValue();
+                return mapper.readValue(again, found);
+            }
         }
     }
 }

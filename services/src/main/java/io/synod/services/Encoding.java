@@ -3,16 +3,13 @@ package io.synod.services;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.ObjectWriter;
 
+import io.synod.services.calls.Codecs;
 import io.synod.services.json.JsonText;
 import io.synod.services.json.Mappers;
 import io.synod.services.json.Schema;
@@ -26,13 +23,12 @@ final class Encoding
     final Schema schema;
     final boolean isFormat2;
     final boolean hasDefaultLimit;
+    final Mapping mapping;
     final RequestReader requests;
 
     /** Null if the class implements {@link ManualState}. */
     final StateCodec state;
 
-    private final Map<ServiceMethod, ObjectWriter> results = new HashMap<>();
-    private final Map<Class<?>, ObjectWriter> events = new HashMap<>();
     private final JavaType timerType;
     private final PayloadCodec payloads;
     private final ObjectMapper responses;
@@ -50,19 +46,11 @@ final class Encoding
         isFormat2 = schema.has(Schema.FORMAT);
         hasDefaultLimit = schema.has(Schema.DEFAULT_LIMIT);
         this.timerType = schema.has(ServiceClass.TIMER) ? timerType : null;
-        requests = new RequestReader(service, schema);
+        mapping = schema.has(Schema.SHAPES) ?
+            new ShapeMapping(service, Codecs.ofMember(service.shapes, schema)) : new ReleasedMapping(service, schema);
+        requests = new RequestReader(service, schema, mapping);
         responses = Mappers.forResponses(schema);
         this.state = state;
-        service.events.forEach((name, type) ->
-        {
-            if (schema.has(ServiceInterface.eventElement(name)))
-            {
-                events.put(type, responses.writerFor(type));
-            }
-        });
-        Stream.of(service, ServiceInterface.of(PresenceCommands.class))
-            .flatMap(declaring -> declaring.methods.values().stream()).filter(method -> !method.isVoid())
-            .forEach(method -> results.put(method, responses.writerFor(method.result.type())));
     }
 
     void writeResult(final ServiceMethod method, final Object result, final JsonGenerator out) throws IOException
@@ -71,9 +59,14 @@ final class Encoding
         {
             out.writeNumber(number.longValue());
         }
+        else if (result instanceof Boolean flag)
+        {
+            // This also covers the commands of presences.
+            out.writeBoolean(flag);
+        }
         else
         {
-            results.get(method).writeValue(out, method.result.unwrap(result));
+            mapping.writeResult(method, result, out);
         }
     }
 
@@ -81,15 +74,13 @@ final class Encoding
     void writeEvent(final Object event, final JsonGenerator out) throws IOException
     {
         final Class<?> type = SealedTypes.classOf(Objects.requireNonNull(event, "event must not be null"));
-        final ObjectWriter writer = events.get(type);
-        if (writer == null)
+        out.writeStartObject();
+        out.writeFieldName(type.getSimpleName());
+        if (!mapping.writeEvent(type, event, out))
         {
             throw new IllegalArgumentException(type.getSimpleName() + " is not an event of the active version: list " +
                 "it in @Emits on the interface, and emit it only if context.version() is new enough");
         }
-        out.writeStartObject();
-        out.writeFieldName(type.getSimpleName());
-        writer.writeValue(out, event);
         out.writeEndObject();
     }
 

@@ -3,6 +3,8 @@ package io.synod.services;
 
 import java.util.Set;
 
+import io.synod.services.calls.CodecException;
+
 /** Counts and logs the exceptions of a service that do not stop the member. */
 final class Failures
 {
@@ -34,7 +36,7 @@ final class Failures
     /** Clients can cause failures at will, so only the first ones are logged, and then ever fewer. */
     void add(final String where, final Exception thrown)
     {
-        RequestReader.rethrowErrors(thrown);
+        CodecException.rethrowErrors(thrown);
         count++;
         last = where + ": " + describe(thrown);
         if (count <= ALWAYS_LOGGED || Long.bitCount(count) == 1)

@@ -49,7 +49,15 @@ final class KeyedOutcomes
     {
         private long size()
         {
-            return OVERHEAD + (error == null ? response.length : ERROR_BYTES);
+            return OVERHEAD + (error == null ? response.length : ERROR_BYTES + lengthOfFields());
+        }
+
+        /** The fields of a declared exception end the response. A message has no unescaped quotes. */
+        private int lengthOfFields()
+        {
+            final int start =
+                new String(response, StandardCharsets.ISO_8859_1).indexOf(",\"" + RequestRunner.FIELDS + "\":{");
+            return start < 0 ? 0 : response.length - start;
         }
     }
 

@@ -24,11 +24,32 @@ final class Refusal extends Exception
     private static final long serialVersionUID = 1;
 
     final String code;
+    /** The fields of a declared exception, as a JSON object; null if there are none. */
+    final String fields;
 
     Refusal(final String code, final String message)
     {
+        this(code, message, null);
+    }
+
+    Refusal(final String code, final String message, final String fields)
+    {
         super(message, null, false, false);
         this.code = code;
+        this.fields = fields;
+    }
+
+    static Refusal inactive(final String what)
+    {
+        return new Refusal(INACTIVE, "the service's active version does not have " + what +
+            ": check its spelling and case, or wait until all members are upgraded and the new version is active. " +
+            "If it has been retired, upgrade this client");
+    }
+
+    static Refusal ofArgument(final ServiceMethod method, final int index, final String type, final String why)
+    {
+        return new Refusal(
+            MALFORMED, "argument " + (index + 1) + " of " + method.name + " is not a valid " + type + why);
     }
 
     /** Returns the exception for the caller. */

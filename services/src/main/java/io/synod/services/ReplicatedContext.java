@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import io.synod.Caller;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.services.calls.CodecException;
 import io.synod.services.events.Blocks;
 import io.synod.services.events.EventBuffer;
 import io.synod.services.events.EventQuery;
@@ -188,7 +189,8 @@ final class ReplicatedContext implements ServiceContext
         }
         catch (final IOException ex)
         {
-            throw new IllegalArgumentException("the event cannot be encoded", ex);
+            throw new IllegalArgumentException("the event cannot be encoded" +
+                (ex instanceof CodecException ? ": " + ex.getMessage() : ""), ex);
         }
         if (json.length > EventBuffer.MAX_EVENT_LENGTH)
         {

@@ -12,6 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.Caller;
 import io.synod.ReplicatedStateMachine;
+import io.synod.services.calls.CodecException;
 import io.synod.services.events.EventQuery;
 import io.synod.services.json.JsonOutput;
 
@@ -26,7 +27,10 @@ final class RequestRunner
     static final SerializedString RESULT = new SerializedString("result");
     static final String ERROR = "error";
     static final String MESSAGE = "message";
+    static final String FIELDS = "fields";
 
+    /** Even in UTF-8, and with a message, that fits a response. */
+    private static final int MAX_FIELDS_LENGTH = 256 << 10;
     private static final String NOT_UNDONE =
         ". The state may have changed, because an exception does not undo what the command did before it";
 
@@ -128,7 +132,7 @@ final class RequestRunner
         }
         catch (final Refusal refusal)
         {
-            return writeError(refusal.code, refusal.getMessage(), sequence);
+            return writeError(refusal, refusal.getMessage(), sequence);
         }
     }
 
@@ -161,7 +165,7 @@ final class RequestRunner
         }
         catch (final Refusal refusal)
         {
-            length = writeError(refusal.code, KeyedOutcomes.abridged(refusal.getMessage()), sequence);
+            length = writeError(refusal, KeyedOutcomes.abridged(refusal.getMessage()), sequence);
         }
         context.outcomes.add(attempt, error, Arrays.copyOf(output.array(), length));
         return length;
@@ -229,16 +233,35 @@ final class RequestRunner
         }
         catch (final Exception ex)
         {
-            RequestReader.rethrowErrors(ex);
+            CodecException.rethrowErrors(ex);
             counts.onException(call.method().name);
-            final String declared = call.method().declaredNameOf(ex, context.encoding.schema);
+            final Class<?> declared = call.method().declaredClassOf(ex, context.encoding.schema);
             if (declared != null)
             {
-                throw new Refusal(declared, Failures.messageOf(ex));
+                throw refusalFor(call.method(), declared, ex);
             }
             failures.add(call.method().name, ex);
             throw new Refusal(Refusal.FAILED, call.method().name + " threw " + Failures.describe(ex) +
                 (call.method().isCommand ? NOT_UNDONE : ""));
+        }
+    }
+
+    private Refusal refusalFor(final ServiceMethod method, final Class<?> declared, final Exception thrown)
+    {
+        try
+        {
+            final String fields = context.encoding.mapping.fieldsOf(declared, thrown);
+            if (fields != null && fields.length() > MAX_FIELDS_LENGTH)
+            {
+                throw new IOException("its fields have more than " + MAX_FIELDS_LENGTH + " characters in JSON");
+            }
+            return new Refusal(declared.getSimpleName(), Failures.messageOf(thrown), fields);
+        }
+        catch (final IOException | RuntimeException ex)
+        {
+            failures.add("the exception of " + method.name, ex);
+            return new Refusal(Refusal.FAILED, method.name + " threw " + declared.getSimpleName() +
+                ", whose fields cannot be encoded: see a member's log");
         }
     }
 
@@ -271,12 +294,17 @@ final class RequestRunner
         return length;
     }
 
-    private int writeError(final String code, final String message, final long sequence) throws IOException
+    private int writeError(final Refusal refusal, final String message, final long sequence) throws IOException
     {
-        error = code;
+        error = refusal.code;
         final JsonGenerator out = begin(sequence);
-        out.writeStringField(ERROR, code);
+        out.writeStringField(ERROR, error);
         out.writeStringField(MESSAGE, message);
+        if (refusal.fields != null)
+        {
+            out.writeFieldName(FIELDS);
+            out.writeRawValue(refusal.fields);
+        }
         out.writeEndObject();
         return output.end();
     }

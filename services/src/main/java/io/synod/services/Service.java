@@ -123,7 +123,7 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
      */
     public static <T> byte[] encode(final Class<T> service, final ServiceClient.Action<T> call)
     {
-        return CallCodec.of(service).recordAction(call).request();
+        return CallCodec.of(service).bytesOf(call);
     }
 
     /**
@@ -391,7 +391,9 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     public ServiceBuild serviceBuild()
     {
         final Schema schema = code.schema();
-        return new ServiceBuild(schema.inFormat1().toBytes(), schema.inRelease100().toBytes(), code.oldestRunnable(),
+        final boolean isReleased = code.type.service.isReleased;
+        return new ServiceBuild((isReleased ? schema.inFormat1() : schema).toBytes(),
+            (isReleased ? schema.inRelease100() : schema).toBytes(), code.oldestRunnable(),
             new Blueprint(code.type.service.type, code.implementation(), code.version));
     }
 

@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.type.TypeFactory;
 
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.services.calls.Codecs;
 import io.synod.services.json.Schema;
 import io.synod.services.json.StateClass;
 import io.synod.services.json.TypeScan;
@@ -72,6 +73,8 @@ final class ServiceClass
             scan.add(PayloadCodec.ELEMENT, "");
         }
         service.methods.values().forEach(method -> addDetails(method, scan));
+        service.mapping.codecs.elements().forEach(scan::add);
+        service.warnOfRefusals();
         classes = scan.classes();
         scan.add(Schema.FORMAT, "2");
         scan.add(Schema.SHAPES, "");
@@ -84,9 +87,10 @@ final class ServiceClass
 
     private static void addDetails(final ServiceMethod method, final TypeScan scan)
     {
-        if (method.parameters.stream().anyMatch(parameter -> parameter.type().isContainerType()))
+        if (method.released != null &&
+            method.released.parameters().stream().anyMatch(parameter -> parameter.type().isContainerType()))
         {
-            scan.addDetail(method.element, method.parameters.stream()
+            scan.addDetail(method.element, method.released.parameters().stream()
                 .map(parameter -> TypeScan.nameOf(parameter.type())).collect(Collectors.joining(", ", "(", ")")));
         }
         for (final Class<?> exception : method.method.getExceptionTypes())
@@ -118,13 +122,19 @@ final class ServiceClass
             NewComponents.required(type, part -> active.has(prefix + part) || !schema.has(prefix + part))
                 .forEach(part -> changes.add(prefix + part + " is new, but the constructor requires a value"));
         });
+        if (active.has(Schema.SHAPES))
+        {
+            new ShapeMapping(service, Codecs.ofMember(service.shapes, active)).codecs.required()
+                .forEach(part -> changes.add(part + " is new, but is neither nullable nor has a default"));
+        }
         if (!changes.isEmpty())
         {
             throw new SynodException(Reason.INVALID_CONFIG, name + " is incompatible with version " + version +
                 " in the log: " + String.join("; ", changes) + ". Let the code of that version run until a new " +
                 "one is active, with withVersion(...).replacing(...), and keep it as long as 'synod status' says");
         }
-        final List<String> additions = (active.has(Schema.FORMAT) ? schema.inRelease100() : schema.inFormat1())
+        final List<String> additions = (active.has(Schema.SHAPES) || !service.isReleased ? schema :
+            active.has(Schema.FORMAT) ? schema.inRelease100() : schema.inFormat1())
             .additionsSince(active).stream().map(Schema::subjectOf).distinct().toList();
         if (version >= ownVersion && !additions.isEmpty())
         {

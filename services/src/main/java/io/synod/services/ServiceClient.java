@@ -55,6 +55,7 @@ public final class ServiceClient<T>
 
     private final CallCodec<T> codec;
     private final OrderedLog log;
+    private final ReleasedCalls calls;
     private final EventPoller events;
     private final ScheduledExecutorService renewals;
     private final Consistency consistency;
@@ -66,6 +67,7 @@ public final class ServiceClient<T>
     private ServiceClient(
         final CallCodec<T> codec,
         final OrderedLog log,
+        final ReleasedCalls calls,
         final EventPoller events,
         final ScheduledExecutorService renewals,
         final Consistency consistency,
@@ -74,6 +76,7 @@ public final class ServiceClient<T>
     {
         this.codec = codec;
         this.log = log;
+        this.calls = calls;
         this.events = events;
         this.renewals = renewals;
         this.consistency = consistency;
@@ -91,16 +94,15 @@ public final class ServiceClient<T>
     {
         final CallCodec<T> codec = CallCodec.of(service);
         Objects.requireNonNull(log, "log must not be null");
-        return new ServiceClient<>(codec, log, new EventPoller(log, codec), Waits.newExecutor("synod-presence"),
-            Consistency.LINEARIZABLE, DEFAULT_TIMEOUT, null);
+        return new ServiceClient<>(codec, log, new ReleasedCalls(log, codec), new EventPoller(log, codec),
+            Waits.newExecutor("synod-presence"), Consistency.LINEARIZABLE, DEFAULT_TIMEOUT, null);
     }
 
     /** Returns a client whose queries have another consistency than {@link Consistency#LINEARIZABLE}. */
     public ServiceClient<T> withConsistency(final Consistency newConsistency)
     {
-        return new ServiceClient<>(
-            codec, log, events, renewals, Objects.requireNonNull(newConsistency, "consistency must not be null"),
-            timeout, idempotencyKey);
+        return new ServiceClient<>(codec, log, calls, events, renewals,
+            Objects.requireNonNull(newConsistency, "consistency must not be null"), timeout, idempotencyKey);
     }
 
     /** Returns a client that waits for another time than 30 seconds wherever it blocks. */
@@ -110,7 +112,7 @@ public final class ServiceClient<T>
         {
             throw new IllegalArgumentException("timeout=" + newTimeout + " must be positive");
         }
-        return new ServiceClient<>(codec, log, events, renewals, consistency, newTimeout, idempotencyKey);
+        return new ServiceClient<>(codec, log, calls, events, renewals, consistency, newTimeout, idempotencyKey);
     }
 
     /**
@@ -124,7 +126,7 @@ public final class ServiceClient<T>
     public ServiceClient<T> withIdempotencyKey(final String key, final Duration retention)
     {
         return new ServiceClient<>(
-            codec, log, events, renewals, consistency, timeout, IdempotencyKey.of(key, retention));
+            codec, log, calls, events, renewals, consistency, timeout, IdempotencyKey.of(key, retention));
     }
 
     /**
@@ -135,7 +137,7 @@ public final class ServiceClient<T>
     public T blocking()
     {
         return codec.proxy(call -> Waits.<Result<Object>>forResult(
-            send(call), timeout, call.method().name, call.method().isCommand).value());
+            send(call, null), timeout, call.method().name, call.method().isCommand).value());
     }
 
     /**
@@ -147,24 +149,19 @@ public final class ServiceClient<T>
      */
     public <R> CompletableFuture<Result<R>> call(final Call<T, R> call)
     {
-        return send(codec.record(call));
+        return send(codec.record(call), timeout);
     }
 
     /** Like {@link #call}, for a void method. */
     public CompletableFuture<Result<Void>> run(final Action<T> action)
     {
-        final CallCodec.Encoded call = codec.recordAction(action);
-        return send(new CallCodec.Encoded(call.method(), null, call.request()));
+        return send(codec.recordAction(action).withoutResult(), timeout);
     }
 
-    private <R> CompletableFuture<Result<R>> send(final CallCodec.Encoded call)
+    private <R> CompletableFuture<Result<R>> send(final CallCodec.Encoded call, final Duration wait)
     {
-        if (idempotencyKey == null || !call.method().isCommand)
-        {
-            return codec.send(log, call, consistency);
-        }
-        final byte[] request = Envelope.wrap(Envelope.headOf(idempotencyKey), call.request());
-        return codec.send(log, new CallCodec.Encoded(call.method(), call.results(), request), consistency);
+        return calls.send(
+            idempotencyKey == null || !call.method().isCommand ? call : call.with(idempotencyKey), consistency, wait);
     }
 
     /**

@@ -1,19 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.services;
 
+import java.lang.invoke.MethodType;
 import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 import com.fasterxml.jackson.databind.type.TypeFactory;
 
+import io.synod.services.calls.Codecs;
 import io.synod.services.json.Schema;
 import io.synod.services.json.SealedTypes;
 import io.synod.services.json.TypeScan;
+import io.synod.services.types.Shapes;
 
 /** The methods and events of a service's interface, which clients and members share. */
 final class ServiceInterface
@@ -28,11 +34,19 @@ final class ServiceInterface
     };
 
     final Class<?> type;
-    final Map<String, ServiceMethod> methods = new HashMap<>();
+    final Map<String, ServiceMethod> methods = new TreeMap<>();
 
     /** The classes of events, by their simple names. */
-    final Map<String, Class<?>> events = new HashMap<>();
+    final Map<String, Class<?>> events = new TreeMap<>();
+    /** For the {@link ReleasedMapping}. */
     final Schema schema;
+    final Shapes shapes;
+    /** Has every method, and every part of their types. */
+    final ShapeMapping mapping;
+    /** Whether release 1.0.0 accepts the interface. */
+    final boolean isReleased;
+
+    private final List<Class<?>> releasedEvents = new ArrayList<>();
 
     /** Checks an interface, and adds it to a scan. */
     ServiceInterface(final Class<?> type, final TypeScan scan)
@@ -45,7 +59,10 @@ final class ServiceInterface
         this.type = type;
         for (final Method method : type.getMethods())
         {
-            add(method, scan);
+            if (!method.isBridge() && Stream.of(type.getMethods()).noneMatch(other -> overrides(other, method)))
+            {
+                add(method, scan);
+            }
         }
         if (methods.isEmpty())
         {
@@ -53,11 +70,42 @@ final class ServiceInterface
         }
         addEvents(type, scan);
         schema = scan.schema();
+        isReleased = methods.values().stream().allMatch(method -> method.released != null) &&
+            releasedEvents.containsAll(events.values());
+        shapes = AdapterRules.shapesOf(type);
+        mapping = new ShapeMapping(this, Codecs.ofClient(shapes));
+        if (!isReleased && !mapping.codecs.refusals().isEmpty())
+        {
+            throw new IllegalArgumentException(mapping.codecs.refusals().get(0));
+        }
+    }
+
+    /** Reflection lists a parent's method too, if a child repeats it with the parent's type arguments filled in. */
+    private boolean overrides(final Method child, final Method parent)
+    {
+        return !child.isBridge() && child.getName().equals(parent.getName()) &&
+            child.getDeclaringClass() != parent.getDeclaringClass() &&
+            parent.getDeclaringClass().isAssignableFrom(child.getDeclaringClass()) &&
+            erasureOf(child).equals(erasureOf(parent));
+    }
+
+    /** Kotlin turns a parent's {@code Long} into a {@code long}. */
+    private MethodType erasureOf(final Method method)
+    {
+        return MethodType.methodType(void.class, Stream.of(method.getGenericParameterTypes())
+            .<Class<?>>map(parameter -> ServiceMethod.resolve(parameter, method, type).getRawClass()).toList()).wrap();
     }
 
     static ServiceInterface of(final Class<?> type)
     {
         return KNOWN.get(Objects.requireNonNull(type, "type must not be null"));
+    }
+
+    /** An interface that release 1.0.0 accepts must still start. */
+    void warnOfRefusals()
+    {
+        mapping.codecs.refusals().forEach(refusal -> System.getLogger(Service.class.getName()).log(
+            System.Logger.Level.WARNING, refusal + ". A version that this release activates cannot send such a value"));
     }
 
     /** The element of an event in a {@link Schema}. */
@@ -82,7 +130,7 @@ final class ServiceInterface
         final String name = (type == PresenceCommands.class ? "@" : "") + method.getName();
         try
         {
-            if (methods.put(name, new ServiceMethod(name, method, scan)) != null)
+            if (methods.put(name, new ServiceMethod(type, name, method, scan)) != null)
             {
                 throw new IllegalArgumentException(where + " is overloaded: give each method another name");
             }
@@ -93,6 +141,19 @@ final class ServiceInterface
         }
     }
 
+    private void scanReleased(final String name, final Class<?> event, final TypeScan scan)
+    {
+        try
+        {
+            scan.add(eventElement(name), scan.scan(TypeFactory.defaultInstance().constructType(event), "@Emits"));
+            releasedEvents.add(event);
+        }
+        catch (final RuntimeException refused)
+        {
+            // Only a version with shapes can have this event.
+        }
+    }
+
     private void addEvents(final Class<?> declaring, final TypeScan scan)
     {
         final Emits emits = declaring.getAnnotation(Emits.class);
@@ -100,9 +161,12 @@ final class ServiceInterface
         {
             SealedTypes.classesOf(listed).forEach((name, event) ->
             {
-                events.put(name, event);
-                scan.add(eventElement(name),
-                    scan.scan(TypeFactory.defaultInstance().constructType(event), "@Emits of " + type.getSimpleName()));
+                if (!event.equals(events.computeIfAbsent(name, unused -> event)))
+                {
+                    throw new IllegalArgumentException("@Emits of " + type.getSimpleName() +
+                        " has two classes named " + name + ": rename one of them");
+                }
+                scanReleased(name, event, scan);
             });
         }
         Arrays.stream(declaring.getInterfaces()).forEach(parent -> addEvents(parent, scan));

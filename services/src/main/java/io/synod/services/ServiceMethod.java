@@ -4,124 +4,155 @@ package io.synod.services;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
-import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
 import java.lang.reflect.UndeclaredThrowableException;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 
-import io.synod.SynodException;
-import io.synod.failure.Reason;
 import io.synod.services.json.Schema;
 import io.synod.services.json.TypeScan;
+import io.synod.services.types.Shapes;
 
 /** A command or query of a service's interface. */
 final class ServiceMethod
 {
-    /**
-     * An argument or a result.
-     *
-     * @param type        without the {@link Optional} around it, if it has one.
-     * @param description as in a {@link Schema}.
-     */
-    record Value(JavaType type, boolean isOptional, String description)
+    /** An argument or a result. {@code description} is as in a released {@link Schema}, and null outside one. */
+    record Value(JavaType declared, String description)
     {
-        static Value of(final JavaType declared, final TypeScan scan, final String where)
+        boolean isOptional()
         {
-            final boolean isOptional = declared.hasRawClass(Optional.class);
-            final JavaType type = isOptional ? declared.containedTypeOrUnknown(0) : declared;
-            return new Value(type, isOptional, scan.scan(type, where));
+            return declared.hasRawClass(Optional.class);
+        }
+
+        /** Without the {@link Optional} around it, if it has one. */
+        JavaType type()
+        {
+            return isOptional() ? declared.containedTypeOrUnknown(0) : declared;
         }
 
         /** Returns what is encoded for a Java value: null for an empty {@link Optional}. */
         Object unwrap(final Object value)
         {
-            return isOptional && value != null ? ((Optional<?>)value).orElse(null) : value;
+            return isOptional() && value != null ? ((Optional<?>)value).orElse(null) : value;
         }
 
         Object wrap(final Object decoded)
         {
-            return isOptional ? Optional.ofNullable(decoded) : decoded;
+            return isOptional() ? Optional.ofNullable(decoded) : decoded;
         }
 
         @Override
         public String toString()
         {
-            return isOptional ? description + "?" : description;
+            return isOptional() ? description + "?" : description;
         }
     }
 
-    final String name;
+    /** The types as the {@link ReleasedMapping} sees them, for which a type parameter of a parent is its bound. */
+    record Released(List<Value> parameters, Value result)
+    {
+    }
 
+    private static final TypeFactory TYPES = TypeFactory.defaultInstance();
+
+    final String name;
     /** Its element in a {@link Schema}. */
     final String element;
+    /** Names it in messages. */
+    final String path;
     final Method method;
     final boolean isCommand;
-    final List<Value> parameters = new ArrayList<>();
+    final List<Value> parameters;
     final Value result;
+    final List<Class<?>> exceptions;
+    /** Null if release 1.0.0 refuses the method. */
+    final Released released;
 
-    /** Creates each declared exception from its message. */
-    private final Map<Class<?>, MethodHandle> exceptions = new LinkedHashMap<>();
     private final MethodHandle invoker;
 
-    ServiceMethod(final String name, final Method method, final TypeScan scan) throws IllegalAccessException
+    ServiceMethod(final Class<?> service, final String name, final Method method, final TypeScan scan)
+        throws IllegalAccessException
     {
         this.name = name;
         this.method = method;
         element = name + "()";
+        path = method.getDeclaringClass().getSimpleName() + "." + method.getName();
         isCommand = method.isAnnotationPresent(Command.class);
-        final String where = method.getDeclaringClass().getSimpleName() + "." + method.getName();
-        final TypeFactory types = TypeFactory.defaultInstance();
-        Arrays.stream(method.getGenericParameterTypes())
-            .forEach(type -> parameters.add(Value.of(types.constructType(type), scan, where)));
-        result = Value.of(types.constructType(method.getGenericReturnType()), scan, where);
-        scan.add(element, (isCommand ? "command " : "query ") + result + " " +
-            parameters.stream().map(Value::toString).collect(Collectors.joining(", ", "(", ")")));
+        parameters = Stream.of(method.getGenericParameterTypes())
+            .map(type -> new Value(resolve(type, method, service), null)).toList();
+        result = new Value(resolve(method.getGenericReturnType(), method, service), null);
+        exceptions = List.of(method.getExceptionTypes());
+        exceptions.forEach(this::check);
+        released = scanReleased(scan);
         if (method.isAnnotationPresent(ChecksCaller.class))
         {
             scan.add(CallerStamps.elementOf(name), "checked");
-        }
-        for (final Class<?> exception : method.getExceptionTypes())
-        {
-            exceptions.put(exception, factoryOf(exception, where));
         }
         method.setAccessible(true);
         invoker = MethodHandles.lookup().unreflect(method).asFixedArity().asSpreader(Object[].class, parameters.size())
             .asType(MethodType.methodType(Object.class, Object.class, Object[].class));
     }
 
-    private static MethodHandle factoryOf(final Class<?> exception, final String where) throws IllegalAccessException
+    /** Returns a type of a method's signature, with the type arguments that a service gives its parents. */
+    static JavaType resolve(final Type type, final Method method, final Class<?> service)
     {
-        MethodHandle factory = null;
-        for (final Constructor<?> constructor : exception.getDeclaredConstructors())
+        return TYPES.resolveMemberType(
+            type, TYPES.constructType(service).findSuperType(method.getDeclaringClass()).getBindings());
+    }
+
+    private void check(final Class<?> exception)
+    {
+        if (!Exception.class.isAssignableFrom(exception) || Modifier.isAbstract(exception.getModifiers()) ||
+            (Shapes.isOfJdk(exception) && !takesMessage(exception)))
         {
-            final Class<?>[] types = constructor.getParameterTypes();
-            if (types.length == 1 && types[0] == String.class && constructor.trySetAccessible())
-            {
-                factory = MethodHandles.lookup().unreflectConstructor(constructor);
-            }
-            else if (types.length == 0 && factory == null && constructor.trySetAccessible())
-            {
-                factory = MethodHandles.dropArguments(
-                    MethodHandles.lookup().unreflectConstructor(constructor), 0, String.class);
-            }
+            throw new IllegalArgumentException(path + " declares " + exception.getName() + ", which a client cannot " +
+                "create: declare a concrete Exception of your own");
         }
-        if (factory == null || !Exception.class.isAssignableFrom(exception) ||
-            Modifier.isAbstract(exception.getModifiers()))
+    }
+
+    private static boolean takesMessage(final Class<?> exception)
+    {
+        return Stream.of(exception.getDeclaredConstructors()).anyMatch(each -> each.trySetAccessible() &&
+            (each.getParameterCount() == 0 || List.of(each.getParameterTypes()).equals(List.of(String.class))));
+    }
+
+    private Released scanReleased(final TypeScan scan)
+    {
+        try
         {
-            throw new IllegalArgumentException(where + " declares " + exception.getName() + ", which must be a " +
-                "concrete Exception with a constructor that takes a message or nothing");
+            final List<Value> values =
+                Stream.of(method.getGenericParameterTypes()).map(type -> scan(type, scan)).toList();
+            final Value returned = scan(method.getGenericReturnType(), scan);
+            if (!values.stream().allMatch(ReleasedMapping::canRead) ||
+                !exceptions.stream().allMatch(ServiceMethod::takesMessage))
+            {
+                return null;
+            }
+            scan.add(element, describe(returned.toString(), values.stream().map(Value::toString).toList()));
+            return new Released(values, returned);
         }
-        return factory.asType(MethodType.methodType(Exception.class, String.class));
+        catch (final RuntimeException refused)
+        {
+            return null;
+        }
+    }
+
+    private Value scan(final Type type, final TypeScan scan)
+    {
+        final Value value = new Value(TYPES.constructType(type), null);
+        return new Value(value.declared, scan.scan(value.type(), path));
+    }
+
+    /** Returns its description in a {@link Schema}. */
+    String describe(final String returned, final List<String> types)
+    {
+        return (isCommand ? "command " : "query ") + returned + " (" + String.join(", ", types) + ")";
     }
 
     boolean isVoid()
@@ -153,39 +184,19 @@ final class ServiceMethod
     }
 
     /**
-     * Returns the name of the most specific exception that covers a thrown one, and that the active version declares;
-     * null if there is none. Format 1 does not record declarations, so those of this code apply.
+     * Returns the most specific exception that covers a thrown one, and that the active version declares; null if
+     * there is none. Format 1 does not record declarations, so those of this code apply.
      */
-    String declaredNameOf(final Exception thrown, final Schema active)
+    Class<?> declaredClassOf(final Exception thrown, final Schema active)
     {
         for (Class<?> type = thrown.getClass(); type != null; type = type.getSuperclass())
         {
-            if (exceptions.containsKey(type) &&
+            if (exceptions.contains(type) &&
                 (!active.has(Schema.FORMAT) || active.has(Schema.SINCE_FORMAT_2 + detailOf(type))))
             {
-                return type.getSimpleName();
+                return type;
             }
         }
         return null;
-    }
-
-    /** Returns the exception that an error response stands for. */
-    Exception exceptionOf(final String error, final String message)
-    {
-        for (final Map.Entry<Class<?>, MethodHandle> declared : exceptions.entrySet())
-        {
-            if (declared.getKey().getSimpleName().equals(error))
-            {
-                try
-                {
-                    return (Exception)declared.getValue().invokeExact(message);
-                }
-                catch (final Throwable ex)
-                {
-                    return SynodException.unsafeToRetry(Reason.REJECTED, error + ": " + message, ex);
-                }
-            }
-        }
-        return Refusal.toException(error, message, isCommand);
     }
 }

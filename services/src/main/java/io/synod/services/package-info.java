@@ -10,7 +10,8 @@
  * <dt>Advanced</dt>
  * <dd>{@link Adapter}, {@link Adapters}, {@link ServiceRequests}</dd>
  * </dl>
- * May import: {@code io.synod.services.json}, {@code io.synod.services.events}, {@code io.synod.services.state},
+ * May import: {@code io.synod.services.calls},
+ * {@code io.synod.services.json}, {@code io.synod.services.events}, {@code io.synod.services.state},
  * {@code io.synod.services.types}, Jackson, and {@code io.synod}.
  */
 package io.synod.services;

@@ -203,7 +203,7 @@ class CallsTest
     void theShortcutForPlainRequestsAgreesWithJackson()
     {
         final ServiceInterface plain = ServiceInterface.of(Plain.class);
-        final RequestReader reader = new RequestReader(plain, plain.schema);
+        final RequestReader reader = new RequestReader(plain, plain.schema, plain.mapping);
         final Random random = new Random(5);
         final List<String> numbers = List.of("0", "-0", "-7", "10", "2147483647", "-2147483649", "999999999999999999",
             "9223372036854775807", "9223372036854775808");

@@ -5,16 +5,22 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.OrderedLog;
 import io.synod.ReplicatedStateMachine;
 import io.synod.services.events.EventPage;
 import io.synod.services.events.EventQuery;
@@ -119,6 +125,27 @@ final class Host<S> implements ReplicatedStateMachine.Timers
         final CallCodec.Encoded call = codec.record(function);
         final byte[] response = call.method().isCommand ? command(call.request()) : query(call.request(), false);
         return codec.<R>complete(call, response, null).get().value();
+    }
+
+    OrderedLog log()
+    {
+        return log(Runnable::run);
+    }
+
+    /** Returns a log that has only commands and queries. */
+    OrderedLog log(final Executor executor)
+    {
+        return (OrderedLog)Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {OrderedLog.class},
+            (proxy, method, arguments) -> method.isDefault() && method.getParameterCount() > 1 &&
+                arguments[arguments.length - 1] instanceof BiFunction ?
+                InvocationHandler.invokeDefault(proxy, method, arguments) :
+                CompletableFuture.supplyAsync(() -> method.getName().equals("submit") ?
+                    command((byte[])arguments[0]) : query((byte[])arguments[0], false), executor));
+    }
+
+    <T> T client(final Class<T> type)
+    {
+        return Service.client(type, log());
     }
 
     /** Returns null if the query waits. */

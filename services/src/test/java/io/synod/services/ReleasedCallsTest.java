@@ -5,13 +5,24 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Base64;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 import org.junit.jupiter.api.Test;
 
+import io.synod.failure.Reason;
+import io.synod.support.Causes;
+
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 /** Release 1.0.0 wrote {@code calls-1.0.0.txt} with {@link Registry#transcript}. */
 class ReleasedCallsTest
@@ -29,5 +40,82 @@ class ReleasedCallsTest
         final Host<?> restored = new Host<>(Registry.create());
         restored.service.restore(new ByteArrayInputStream(snapshot));
         assertArrayEquals(snapshot, restored.snapshot());
+    }
+
+    private static Host<Registry.State> beforeVersion2()
+    {
+        return new Host<>(Registry.create().withVersion(2)).activateInRelease100(Registry.create());
+    }
+
+    @Test
+    void aNewClientWorksBeforeAndAfterTheActivationThatEndsTheLoss()
+    {
+        final Host<Registry.State> upgraded = beforeVersion2();
+        final Registry registry = upgraded.client(Registry.class);
+        assertEquals("42 null 0 ann BASIC ann@example.com",
+            registry.register(Registry.Customer.named("ann")).toString());
+        final long sequence = upgraded.sequence;
+        registry.register(Registry.Customer.named("bob"));
+        assertEquals(sequence + 1, upgraded.sequence);
+
+        upgraded.activate(upgraded.service);
+        assertEquals("42 pears 4 cy BASIC cy@example.com", registry.register(Registry.Customer.named("cy")).toString());
+        upgraded.pass(Duration.ofMinutes(1));
+        assertEquals(List.of("0 null 0 ann", "0 null 0 bob", "7 pears 3 cy", "timer 42 null 1 ann",
+            "timer 42 null 1 bob", "timer 42 pears 4 cy"),
+            registry.seen().stream().map(line -> line.split(" BASIC", 2)[0]).toList());
+        assertEquals(List.of("null", "null", "pears"), upgraded.events(0).items().stream().map(event -> String.valueOf(
+            CallCodec.of(Registry.class).decodeEvent(event.json(), Registry.Customer.class).password)).toList());
+    }
+
+    @Test
+    void aKeyFromBeforeTheActivationStillHasItsOutcome()
+    {
+        final Host<Registry.State> upgraded = beforeVersion2();
+        final Supplier<String> call = () -> ServiceClient.of(Registry.class, upgraded.log())
+            .withIdempotencyKey("key", Duration.ofHours(1)).blocking().register(Registry.Customer.named("ann"))
+            .toString();
+        final String first = call.get();
+        upgraded.activate(upgraded.service);
+        assertEquals(first, call.get());
+        assertEquals(1, upgraded.client(Registry.class).seen().size());
+    }
+
+    @Test
+    void theRequestsOfAnOldClientWorkInANewVersion()
+    {
+        assertEquals(
+            "'result':{'first_name':'ann','id':42,'mail':'mailto:a','password':null,'tier':'basic','visits':1}",
+            Host.active(Registry.create())
+                .command("{'register':[{'id':7,'first_name':'ann','tier':'basic','mail':'mailto:a'}]}"));
+    }
+
+    @Test
+    void aCommandIsNotSentAgainBehindALaterOne()
+    {
+        final Host<Registry.State> upgraded = beforeVersion2();
+        final Queue<Runnable> delayed = new ArrayDeque<>();
+        final AtomicBoolean delays = new AtomicBoolean();
+        final ServiceClient<Registry> client = ServiceClient.of(Registry.class, upgraded.log(task ->
+        {
+            delayed.add(task);
+            if (!delays.get())
+            {
+                delayed.remove().run();
+            }
+        }));
+        client.call(registry -> registry.register(Registry.Customer.named("ann"))).join();
+        delays.set(true);
+        upgraded.activate(upgraded.service);
+        final CompletableFuture<?> first = client.call(registry -> registry.register(Registry.Customer.named("bob")));
+        final CompletableFuture<?> last = client.call(registry -> registry.register(Registry.Customer.named("cy")));
+        while (!delayed.isEmpty())
+        {
+            delayed.remove().run();
+        }
+        assertEquals(Reason.UNSUPPORTED, Causes.reasonOf(assertThrows(CompletionException.class, first::join)));
+        last.join();
+        assertEquals(List.of("0 null 0 ann BASIC ann@example.com", "7 pears 3 cy BASIC cy@example.com"),
+            upgraded.client(Registry.class).seen());
     }
 }

@@ -12,9 +12,11 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.fuzz.FuzzTarget;
 import io.synod.fuzz.Messages;
+import io.synod.services.calls.Codecs;
 import io.synod.services.events.EventPage;
 import io.synod.services.events.EventQuery;
 import io.synod.services.json.Mappers;
+import io.synod.services.json.Schema;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -29,7 +31,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class ServiceRequestsFuzzTest extends FuzzTarget
 {
     private static final ServiceInterface SERVICE = ServiceInterface.of(Depot.class);
-    private static final RequestReader READER = new RequestReader(SERVICE, SERVICE.schema);
+    private static final RequestReader READER = new RequestReader(SERVICE, SERVICE.schema,
+        new ShapeMapping(SERVICE, Codecs.ofMember(SERVICE.shapes, Schema.parse(Depot.create().schema()))));
     private static final ObjectMapper JSON = Mappers.forClients(SERVICE.schema);
     private static final String PREFIX = "an";
 

@@ -30,7 +30,7 @@ class VersionsTest
     {
         final Host<?> upgraded = new Host<>(Ledgers.V2.create()).activate(old.service);
         for (final String request : List.of(BOOK, "{'turnover':[]}", "{'book':[{'account':'a','memo':'x'}]}",
-            "{'book':[{'account':'a','kind':'CARD'}]}", "{'book':[{'amount':'x','memo':'x'}]}"))
+            "{'book':[{'account':'a','kind':'CARD'}]}", "{'book':[{'memo':'x','amount':'x'}]}"))
         {
             final String response = old.command(request);
             assertEquals(response, upgraded.command(request));

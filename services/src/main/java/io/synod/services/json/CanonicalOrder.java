@@ -13,8 +13,15 @@ import java.util.function.Function;
 import com.fasterxml.jackson.databind.ObjectWriter;
 
 /** Gives the items of hash tables an order that is the same in every JVM. */
-final class CanonicalOrder
+public final class CanonicalOrder
 {
+    /** Encodes an item, or the key of an entry. */
+    @FunctionalInterface
+    public interface Keys
+    {
+        byte[] encode(Object key) throws IOException;
+    }
+
     @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
     private record Encoded<T>(byte[] json, T item)
     {
@@ -24,16 +31,23 @@ final class CanonicalOrder
     {
     }
 
-    /**
-     * Returns the items of a collection, or the entries of a map, in the order in which to write them.
-     *
-     * @param keys encodes an item, or the key of an entry.
-     */
-    @SuppressWarnings("EnumOrdinal")
+    /** Returns the items of a collection, or the entries of a map, in the order in which to write them. */
     static Collection<?> itemsOf(final Object value, final ObjectWriter keys) throws IOException
     {
-        final Collection<?> items = value instanceof Map<?, ?> map ? map.entrySet() : (Collection<?>)value;
-        if (items.size() < 2 || CollectionKind.hasDefinedOrder(value))
+        return CollectionKind.hasDefinedOrder(value) ? itemsOf(value) : sorted(value, keys::writeValueAsBytes);
+    }
+
+    private static Collection<?> itemsOf(final Object value)
+    {
+        return value instanceof Map<?, ?> map ? map.entrySet() : (Collection<?>)value;
+    }
+
+    /** Returns the items or entries of a hash table. */
+    @SuppressWarnings("EnumOrdinal")
+    public static Collection<?> sorted(final Object value, final Keys keys) throws IOException
+    {
+        final Collection<?> items = itemsOf(value);
+        if (items.size() < 2)
         {
             return items;
         }
@@ -48,7 +62,7 @@ final class CanonicalOrder
         final List<Encoded<Object>> sorted = new ArrayList<>(items.size());
         for (final Object item : items)
         {
-            sorted.add(new Encoded<>(keys.writeValueAsBytes(keyOf.apply(item)), item));
+            sorted.add(new Encoded<>(keys.encode(keyOf.apply(item)), item));
         }
         sorted.sort((left, right) -> Arrays.compareUnsigned(left.json, right.json));
         return sorted.stream().map(Encoded::item).toList();

@@ -17,6 +17,12 @@ public final class JsonOutput
     private JsonGenerator generator;
     private boolean isComplete;
 
+    /** Returns a separate generator with the same settings. */
+    public static JsonGenerator generatorOf(final ByteArrayOutputStream bytes) throws IOException
+    {
+        return FACTORY.createGenerator(bytes);
+    }
+
     /** Discards the previous value, and returns the generator for the next one. */
     public JsonGenerator begin() throws IOException
     {

@@ -84,7 +84,7 @@ public final class Scalars
     }
 
     /** Whether values of this type can be the names of a JSON object. */
-    static boolean isKey(final Class<?> type)
+    public static boolean isKey(final Class<?> type)
     {
         return KEYS.contains(type) || type.isEnum();
     }
@@ -116,6 +116,12 @@ public final class Scalars
         });
     }
 
+    /** Whether a request may have this decimal. */
+    public static boolean hasUsualScale(final BigDecimal value)
+    {
+        return value.scale() >= -MAX_SCALE && value.scale() <= MAX_SCALE;
+    }
+
     /** Rejects decimals with a huge exponent. */
     static void limitDecimals(final SimpleModule module)
     {
@@ -126,7 +132,7 @@ public final class Scalars
                 throws IOException
             {
                 final BigDecimal value = in.getDecimalValue();
-                return value.scale() >= -MAX_SCALE && value.scale() <= MAX_SCALE ? value :
+                return hasUsualScale(value) ? value :
                     context.reportInputMismatch(BigDecimal.class, "the exponent is too large");
             }
         });

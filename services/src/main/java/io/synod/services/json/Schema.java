@@ -76,7 +76,8 @@ public record Schema(SortedMap<String, String> elements)
     /** Returns the schema that release 1.0.0 derives from the same classes. */
     public Schema inRelease100()
     {
-        return without(element -> element.equals(DEFAULT_LIMIT) || element.equals(SHAPES));
+        return without(element -> element.equals(DEFAULT_LIMIT) || element.equals(SHAPES) ||
+            element.startsWith(SINCE_FORMAT_2 + "sent "));
     }
 
     public Schema without(final Predicate<String> isOmitted)

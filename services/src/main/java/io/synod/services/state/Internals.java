@@ -19,7 +19,7 @@ import org.agrona.UnsafeApi;
  * Reads fields that the JDK does not reveal, but that decide how an object behaves: what a comparator has captured,
  * what a view shows, and whether a map is in access order. It never writes.
  */
-final class Internals
+public final class Internals
 {
     static final Function<Object, Object> ACCESS_ORDER = reader(LinkedHashMap.class, "accessOrder");
     static final Function<Object, Object> MAP_OF_TREE_SET = reader(TreeSet.class, "m");
@@ -46,7 +46,7 @@ final class Internals
     }
 
     /** The fields that are neither static nor transient. */
-    static Stream<Field> stateFieldsOf(final Class<?> type)
+    public static Stream<Field> stateFieldsOf(final Class<?> type)
     {
         return fieldsOf(type).filter(each -> (each.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0);
     }
@@ -64,7 +64,7 @@ final class Internals
     }
 
     /** The reader returns a number or char as its bits. */
-    static Function<Object, Object> reader(final Field field)
+    public static Function<Object, Object> reader(final Field field)
     {
         final long offset = UnsafeApi.objectFieldOffset(field);
         final Function<Object, Object> unchecked = switch (field.getType().getName())

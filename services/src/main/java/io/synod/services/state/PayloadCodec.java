@@ -56,7 +56,7 @@ public final class PayloadCodec
             .anyMatch(stored -> isAnnotated(stored.type));
     }
 
-    private static boolean isAnnotated(final Class<?> type)
+    public static boolean isAnnotated(final Class<?> type)
     {
         final Stream<AnnotatedElement> members = Stream.<AnnotatedElement[]>of(
             type.getDeclaredFields(), type.getDeclaredMethods(), type.getDeclaredConstructors()).flatMap(Stream::of);

@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.services.calls;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import io.synod.services.json.CollectionKind;
+import io.synod.services.state.Internals;
+import io.synod.services.types.IterationOrder;
+import io.synod.services.types.Rule;
+import io.synod.services.types.Shape;
+import io.synod.services.types.Shapes;
+
+/**
+ * Compares a value with what its receiver would get, wherever code other than Synod's rebuilds it. It looks at every
+ * field, and at what a collection shows.
+ */
+final class Sameness
+{
+    /** The settings of the libraries' collections. */
+    private static final List<String> SETTINGS = List.of("comparator", "defaultReturnValue", "missingValue");
+
+    private final Map<Object, Object> visited = new IdentityHashMap<>();
+    private final Shapes shapes;
+
+    private Sameness(final Shapes shapes)
+    {
+        this.shapes = shapes;
+    }
+
+    static boolean holds(final Shapes shapes, final Object sent, final Object received)
+    {
+        return sent == received || new Sameness(shapes).same(sent, received);
+    }
+
+    static void require(final Shapes shapes, final Object sent, final Object received) throws CodecException
+    {
+        if (!holds(shapes, sent, received))
+        {
+            throw new CodecException("a " + sent.getClass().getSimpleName() + " would arrive changed: a call keeps " +
+                "neither a subclass nor the settings of a library's class, and an encoding must keep every field");
+        }
+    }
+
+    private boolean same(final Object sent, final Object received)
+    {
+        if (sent == received || (sent != null && received != null && visited.put(sent, received) == received))
+        {
+            return true;
+        }
+        if (sent == null || received == null)
+        {
+            return false;
+        }
+        final Class<?> type = sent.getClass();
+        if (sent instanceof Collection || sent instanceof Map)
+        {
+            return sameItems(sent, received) && sameSettings(sent, received) &&
+                (shapes.of(type).kind() != Shape.Kind.TRANSPARENT || sameFields(sent, received));
+        }
+        if (sent instanceof Object[] items)
+        {
+            return received instanceof Object[] others && same(Arrays.asList(items), Arrays.asList(others));
+        }
+        if (type.isArray() || (definesEquals(type) && !(sent instanceof Optional) &&
+            (Shapes.isOfJdk(type) || shapes.of(type).kind() != Shape.Kind.TRANSPARENT)))
+        {
+            return Objects.deepEquals(sent, received) && sameSettings(sent, received);
+        }
+        final Rule rule = shapes.isAdapted(type) ? null : shapes.of(type).rule();
+        return rule != null && type == received.getClass() ?
+            same(rule.split(sent), rule.split(received)) : !(sent instanceof Enum) && sameFields(sent, received);
+    }
+
+    private static boolean definesEquals(final Class<?> type)
+    {
+        return Stream.of(type.getMethods()).anyMatch(method -> method.getName().equals("equals") &&
+            !Modifier.isAbstract(method.getModifiers()) && method.getDeclaringClass() != Object.class);
+    }
+
+    private boolean sameItems(final Object sent, final Object received)
+    {
+        if (!(sent instanceof Map ? received instanceof Map : received instanceof Collection))
+        {
+            return false;
+        }
+        if (!IterationOrder.isDefined(sent))
+        {
+            return sent.equals(received);
+        }
+        final List<?> items = itemsOf(sent);
+        final List<?> others = itemsOf(received);
+        return items.size() == others.size() &&
+            IntStream.range(0, items.size()).allMatch(i -> same(items.get(i), others.get(i)));
+    }
+
+    private static List<?> itemsOf(final Object value)
+    {
+        return value instanceof Map<?, ?> map ? Stream.concat(map.keySet().stream(), map.values().stream()).toList() :
+            new ArrayList<>((Collection<?>)value);
+    }
+
+    private boolean sameSettings(final Object sent, final Object received)
+    {
+        return Stream.of(sent.getClass().getMethods())
+            .filter(method -> SETTINGS.contains(method.getName()) && method.getParameterCount() == 0)
+            .allMatch(method -> same(settingOf(method.getName(), sent), settingOf(method.getName(), received)));
+    }
+
+    private static Object settingOf(final String name, final Object owner)
+    {
+        try
+        {
+            final Method getter = owner.getClass().getMethod(name);
+            return getter.trySetAccessible() ? getter.invoke(owner) : CollectionKind.comparatorOf(owner);
+        }
+        catch (final ReflectiveOperationException absent)
+        {
+            return null;
+        }
+    }
+
+    private boolean sameFields(final Object sent, final Object received)
+    {
+        return sent.getClass() == received.getClass() && Internals.stateFieldsOf(sent.getClass())
+            .map(Internals::reader).allMatch(reader -> same(reader.apply(sent), reader.apply(received)));
+    }
+}
