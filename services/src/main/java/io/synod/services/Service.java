@@ -390,10 +390,7 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     @Override
     public ServiceBuild serviceBuild()
     {
-        final Schema schema = code.schema();
-        final boolean isReleased = code.type.service.isReleased;
-        return new ServiceBuild((isReleased ? schema.inFormat1() : schema).toBytes(),
-            (isReleased ? schema.inRelease100() : schema).toBytes(), code.oldestRunnable(),
+        return new ServiceBuild(code.baseSchema().toBytes(), code.schemaOf100().toBytes(), code.oldestRunnable(),
             new Blueprint(code.type.service.type, code.implementation(), code.version));
     }
 

@@ -21,6 +21,7 @@ import io.synod.services.state.NewComponents;
 import io.synod.services.state.PayloadCodec;
 import io.synod.services.state.StateCodec;
 import io.synod.services.state.StateTypes;
+import io.synod.services.types.Shapes;
 
 /** What all instances of one implementation share. It is built once, because reflection is slow. */
 final class ServiceClass
@@ -47,6 +48,9 @@ final class ServiceClass
 
     final StateTypes stored;
 
+    /** What release 1.0.0 derives from the same classes, without the fields that it refuses. */
+    final Schema released;
+
     private final List<Class<?>> classes;
     private final Map<Schema, Encoding> encodings = new ConcurrentHashMap<>();
 
@@ -65,24 +69,50 @@ final class ServiceClass
         final boolean isManual = ManualState.class.isAssignableFrom(implementation);
         scan.add(Schema.STATE, isManual ? "ManualState" : "fields");
         final Object instance = isManual ? null : instances.get();
-        state = isManual ? null : scan.scanState(instance, ServiceContext.class);
-        stored = new StateTypes(instance, ServiceContext.class, timerType, scan.schema());
-        stored.describe(scan::add);
+        final Shapes shapes = AdapterRules.shapesOf(type, implementation);
+        state = isManual ? null : scan.scanState(instance, ServiceContext.class, shapes);
+        stored = StateTypes.of(instance, ServiceContext.class, timerType, scan, shapes);
         if (PayloadCodec.isNeeded(stored))
         {
             scan.add(PayloadCodec.ELEMENT, "");
         }
         service.methods.values().forEach(method -> addDetails(method, scan));
-        service.mapping.codecs.elements().forEach(scan::add);
         service.warnOfRefusals();
+        warnOfRefusal();
         classes = scan.classes();
         scan.add(Schema.FORMAT, "2");
-        scan.add(Schema.SHAPES, "");
+        final Schema unshaped = scan.schema();
+        released = stored.in(unshaped).addTo(unshaped);
+        if (stored.refusal == null)
+        {
+            scan.add(Schema.SHAPES, "");
+            service.mapping.codecs.elements().forEach(scan::add);
+        }
         if (!isManual)
         {
             scan.add(Schema.DEFAULT_LIMIT, "");
         }
-        schema = scan.schema();
+        schema = stored.addTo(scan.schema());
+    }
+
+    /** Only classes that an earlier release accepts can be running already, and must keep starting. */
+    private void warnOfRefusal()
+    {
+        if (stored.refusal != null && !service.isReleased)
+        {
+            throw new IllegalArgumentException(stored.refusal);
+        }
+        if (stored.refusal != null)
+        {
+            System.getLogger(Service.class.getName()).log(System.Logger.Level.WARNING, "all snapshots of the service " +
+                service.type.getSimpleName() + " will fail, and its log will grow: " + stored.refusal);
+        }
+    }
+
+    /** Whether release 1.0.0 accepts the interface and the state. */
+    boolean isReleased()
+    {
+        return service.isReleased && stored.isReleased();
     }
 
     private static void addDetails(final ServiceMethod method, final TypeScan scan)
@@ -114,7 +144,15 @@ final class ServiceClass
     Encoding encodingOf(final int version, final Schema active, final int ownVersion)
     {
         final String name = "the service " + service.type.getSimpleName();
-        final List<String> changes = new ArrayList<>(schema.changesSince(active.without(PayloadCodec.ELEMENT::equals)));
+        final Schema own = active.has(Schema.SHAPES) ? schema : released;
+        if (active.has(Schema.SHAPES) && stored.refusal != null)
+        {
+            throw new SynodException(Reason.INVALID_CONFIG, "in " + name + ", " + stored.refusal);
+        }
+        final List<String> changes = new ArrayList<>(own.changesSince(
+            (active.has(Schema.SHAPES) ? active : active.inRelease100()).without(PayloadCodec.ELEMENT::equals)));
+        stored.in(active).uninitializedSince(active).forEach(field -> changes.add(
+            field + " is new, but its class has no constructor without parameters that could initialize it"));
         // Release 0.3.0 has accepted such components, and its logs must still replay.
         classes.stream().filter(type -> active.has(Schema.FORMAT) && active.has(type.getSimpleName())).forEach(type ->
         {
@@ -133,9 +171,10 @@ final class ServiceClass
                 " in the log: " + String.join("; ", changes) + ". Let the code of that version run until a new " +
                 "one is active, with withVersion(...).replacing(...), and keep it as long as 'synod status' says");
         }
-        final List<String> additions = (active.has(Schema.SHAPES) || !service.isReleased ? schema :
-            active.has(Schema.FORMAT) ? schema.inRelease100() : schema.inFormat1())
-            .additionsSince(active).stream().map(Schema::subjectOf).distinct().toList();
+        final Schema needed = active.has(Schema.SHAPES) || !isReleased() ? schema :
+            active.has(Schema.FORMAT) ? released : released.inFormat1();
+        final List<String> additions =
+            needed.additionsSince(active).stream().map(Schema::subjectOf).distinct().toList();
         if (version >= ownVersion && !additions.isEmpty())
         {
             throw new SynodException(Reason.INVALID_CONFIG, name + " adds " + String.join(", ", additions) +
@@ -148,6 +187,7 @@ final class ServiceClass
     Encoding encodingOf(final Schema active)
     {
         return encodings.computeIfAbsent(active, key -> new Encoding(service, active, timerType,
-            new PayloadCodec(stored, active), state == null ? null : StateCodec.of(stored, state, active)));
+            new PayloadCodec(stored.in(active), active),
+            state == null ? null : StateCodec.of(stored.in(active), state, active)));
     }
 }

@@ -173,7 +173,24 @@ final class ServiceCode
     /** What the log stores with the activation of this code. */
     Schema schema()
     {
-        final Schema schema = initialValues.addTo(type.schema);
+        return activationOf(type.schema);
+    }
+
+    /** What it stores instead while a member runs release 1.0.0. No such member runs classes that it refuses. */
+    Schema schemaOf100()
+    {
+        return type.isReleased() ? activationOf(type.released).inRelease100() : schema();
+    }
+
+    /** Likewise, for release 0.3.0. */
+    Schema baseSchema()
+    {
+        return type.isReleased() ? schemaOf100().inFormat1() : schema();
+    }
+
+    private Schema activationOf(final Schema types)
+    {
+        final Schema schema = initialValues.addTo(types);
         return previous == null ? schema : schema.with(REPLACES, Integer.toString(previous.version));
     }
 

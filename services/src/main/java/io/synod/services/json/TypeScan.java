@@ -39,6 +39,11 @@ import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 
+import io.synod.services.types.Instances;
+import io.synod.services.types.IterationOrder;
+import io.synod.services.types.Shape;
+import io.synod.services.types.Shapes;
+
 /**
  * Checks that the types of a service can be replicated, and collects their {@link Schema}. Its methods throw {@link
  * IllegalArgumentException} for a type that cannot.
@@ -60,6 +65,12 @@ public final class TypeScan
 
     /** Null until the state is scanned, which must come last because it allows more. */
     private StateClass state;
+    private Shapes shapes;
+    private boolean isReleased = true;
+
+    /** Whether a field that release 1.0.0 refuses is described by the name of its type, for shapes to decide. */
+    private boolean isLenient;
+    private IllegalArgumentException badInitializer;
 
     public Schema schema()
     {
@@ -71,8 +82,14 @@ public final class TypeScan
         elements.put(element, description);
     }
 
-    /** Scans the fields of a new instance of the service's class. */
-    public StateClass scanState(final Object instance, final Class<?> contextType)
+    /** Whether release 1.0.0 accepts the state's classes. */
+    public boolean isReleased()
+    {
+        return isReleased;
+    }
+
+    /** Scans the fields of a new instance of the service's class. It refuses only their initial values. */
+    public StateClass scanState(final Object instance, final Class<?> contextType, final Shapes stateShapes)
     {
         final Class<?> type = instance.getClass();
         if (type.isRecord() || type.isHidden() || type.isAnonymousClass())
@@ -81,7 +98,13 @@ public final class TypeScan
         }
         state = new StateClass(type, contextType, new HashMap<>());
         scanned.clear();
+        shapes = stateShapes;
+        isLenient = true;
         scanFields(Schema.STATE, INTROSPECTION.constructType(type), instance);
+        if (badInitializer != null)
+        {
+            throw badInitializer;
+        }
         return state;
     }
 
@@ -218,7 +241,37 @@ public final class TypeScan
         {
             add(name, Schema.OBJECT);
             add(raw.getSimpleName(), Schema.OBJECT);
-            scanFields(name, type, raw.isRecord() ? null : instantiate(raw, where));
+            final boolean wasLenient = isLenient;
+            // The fields of a class with a rule are its own business, unless release 1.0.0 has stored them.
+            isLenient = wasLenient && shapes.of(raw).kind() == Shape.Kind.TRANSPARENT;
+            final boolean needsNoConstructor = isLenient && Instances.constructorOf(raw) == null;
+            isReleased &= !needsNoConstructor;
+            scanFields(name, type, raw.isRecord() || needsNoConstructor ? null : instantiate(raw, where));
+            isLenient = wasLenient;
+        }
+    }
+
+    private String scanField(final JavaType type, final String where)
+    {
+        if (!isLenient || Scalars.isScalar(type.getRawClass()))
+        {
+            return scan(type, where);
+        }
+        final Set<String> elementsBefore = Set.copyOf(elements.keySet());
+        final Set<String> namedBefore = Set.copyOf(named.keySet());
+        final Set<String> scannedBefore = Set.copyOf(scanned);
+        try
+        {
+            return scan(type, where);
+        }
+        catch (final RuntimeException | LinkageError refused)
+        {
+            elements.keySet().retainAll(elementsBefore);
+            named.keySet().retainAll(namedBefore);
+            scanned.retainAll(scannedBefore);
+            isLenient = true;
+            isReleased = false;
+            return nameOf(type);
         }
     }
 
@@ -285,7 +338,7 @@ public final class TypeScan
                 throw new IllegalArgumentException(where + " has @JsonTypeInfo: use a sealed interface instead");
             }
             addPart(name, property.getName(),
-                member.hasAnnotation(JsonSerialize.class) ? Schema.CUSTOM : scan(member.getType(), where));
+                member.hasAnnotation(JsonSerialize.class) ? Schema.CUSTOM : scanField(member.getType(), where));
             if (state == null && member.getType().isContainerType())
             {
                 addDetail(name + "." + property.getName(), nameOf(member.getType()));
@@ -303,16 +356,31 @@ public final class TypeScan
         if (value instanceof Collection || value instanceof Map)
         {
             final int size = value instanceof Map<?, ?> map ? map.size() : ((Collection<?>)value).size();
-            if (!CollectionKind.hasDefinedOrder(value) && (size > 1 || !CollectionKind.isImmutable(value)))
+            final boolean isUnordered =
+                !CollectionKind.hasDefinedOrder(value) && (size > 1 || !CollectionKind.isImmutable(value));
+            final Shape.Kind kind = shapes.of(value.getClass()).kind();
+            isReleased &= !isUnordered;
+            if (isUnordered && !IterationOrder.isDefined(value) &&
+                (kind == Shape.Kind.COLLECTION || kind == Shape.Kind.REFUSED))
             {
-                throw rejected(where, value.getClass(), UNORDERED);
+                onBadInitializer(rejected(where, value.getClass(), UNORDERED));
             }
             if (value.getClass().getSimpleName().startsWith("Unmodifiable"))
             {
-                throw rejected(where, value.getClass(), ", a view that a restore would detach: create it in a method");
+                onBadInitializer(
+                    rejected(where, value.getClass(), ", a view that a restore would detach: create it in a method"));
             }
             state.initialValues().put(field, value);
         }
+    }
+
+    private void onBadInitializer(final IllegalArgumentException refusal)
+    {
+        if (!isLenient)
+        {
+            throw refusal;
+        }
+        badInitializer = Objects.requireNonNullElse(badInitializer, refusal);
     }
 
     private static IllegalArgumentException rejected(final String where, final Class<?> type, final String why)

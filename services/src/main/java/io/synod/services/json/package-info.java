@@ -10,7 +10,7 @@
  *   UnknownParts                finds what a request has and the active version lacks
  * </pre>
  *
- * May import: Jackson, and {@code io.synod}.
+ * May import: {@code io.synod.services.types}, Jackson, and {@code io.synod}.
  */
 @Internal
 package io.synod.services.json;

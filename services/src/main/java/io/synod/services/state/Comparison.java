@@ -3,56 +3,47 @@ package io.synod.services.state;
 
 import java.io.IOException;
 import java.lang.reflect.Array;
-import java.lang.reflect.Modifier;
-import java.text.Collator;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.Spliterator;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
+import java.util.concurrent.PriorityBlockingQueue;
 import java.util.function.IntConsumer;
 
 import io.synod.services.json.CollectionKind;
+import io.synod.services.types.Shapes;
 
 /**
  * Walks a live and a restored state together. It compares classes, fields, order, comparators, and which objects are
- * identical, and so finds what an encoding omits.
+ * identical, and so finds what an encoding omits. It knows the objects only through their {@link Anatomy}.
  */
 final class Comparison
 {
-    /** Reads the fields of a class that {@link StateTypes} does not describe, such as a comparator. */
-    private static final ClassValue<List<Function<Object, Object>>> FOREIGN = new ClassValue<>()
-    {
-        @Override
-        protected List<Function<Object, Object>> computeValue(final Class<?> type)
-        {
-            // The fields of the JDK's collections depend on their history. Those of its views say what they show.
-            final boolean isCollection = Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type);
-            return Internals.stateFieldsOf(type).filter(field -> !isCollection ||
-                !Internals.isOfJdk(field.getDeclaringClass()) || field.getDeclaringClass().getEnclosingClass() != null)
-                .map(Internals::reader).toList();
-        }
-    };
-
     /** The contents of two values that remain to be compared. */
     private static final class Frame
     {
         private final int count;
         private final IntConsumer comparison;
-        private final StoredField field;
+        private final Anatomy.Part field;
         private final Scope scope;
         private int index;
 
-        Frame(final int count, final IntConsumer comparison, final StoredField field, final Scope scope)
+        Frame(final int count, final IntConsumer comparison, final Anatomy.Part field, final Scope scope)
         {
             this.count = count;
             this.comparison = comparison;
@@ -65,6 +56,9 @@ final class Comparison
     private enum Scope
     {
         STATE("A constructor must not change what it gets, and onLoaded must change only transient fields"),
+        HIDDEN("The active version does not store all that this object holds. Raise the service's version if an " +
+            "earlier release has activated it, or name an Adapter for the class in @Adapters"),
+        ADAPTER("Its Adapter must keep all that it holds"),
         FORMAT_1("This version still has the encoding of release 0.3.0: make the field transient, or raise the " +
             "version. That resets a field that an annotation hides, and keeps it from then on"),
         CUSTOM_ENCODING("Its custom encoding must keep every field that is not transient"),
@@ -86,22 +80,23 @@ final class Comparison
     /** The last counterpart of each object whose identity does not matter, so that a cycle ends. */
     private final IdentityHashMap<Object, Object> visited = new IdentityHashMap<>();
 
+    /** The counterpart of each live object with an adapter, which may restore equal ones as one. */
+    private final IdentityHashMap<Object, Object> adapted = new IdentityHashMap<>();
+
     /** The mutable objects inside custom encodings, which a restore always copies. */
     private final ObjectNumbers encodedParts = new ObjectNumbers();
-    private final Layout layout;
-    private final MutableSearch mutables;
+    private final Marks marks;
     private final Progress progress;
     private final boolean isFormat1;
     private boolean checksOpaqueFields = true;
-    private StoredField field;
+    private Anatomy.Part field;
     private Scope scope;
 
-    Comparison(final Layout layout, final boolean isFormat1, final Progress progress)
+    Comparison(final Marks marks, final boolean isFormat1, final Progress progress)
     {
-        this.layout = layout;
+        this.marks = marks;
         this.isFormat1 = isFormat1;
         this.progress = progress;
-        mutables = new MutableSearch(layout);
         scope = isFormat1 ? Scope.FORMAT_1 : Scope.STATE;
     }
 
@@ -154,39 +149,52 @@ final class Comparison
         }
     }
 
+    /** Changes the advice, unless that already says why the state's own rules do not apply. */
+    private void enter(final Scope inner)
+    {
+        scope = scope == Scope.STATE || scope == Scope.HIDDEN || scope == Scope.ADAPTER ? inner : scope;
+    }
+
     private void compare(final Object live, final Object restored)
     {
         if (live == restored)
         {
             return;
         }
-        if (Values.isLeaf(live) || restored == null)
+        require(live != null && restored != null, "another value");
+        final Anatomy anatomy = marks.anatomyOf(live);
+        if (anatomy.isContext)
+        {
+            require(marks.anatomyOf(restored).isContext, "another value");
+        }
+        else if (anatomy.isValue)
         {
             require(Objects.equals(live, restored), "another value");
-            return;
         }
-        final Layout.Form form = layout.forms().get(live.getClass());
-        final Container kind = form == null ? Container.of(live) : null;
-        if (kind != null)
+        else if (anatomy.adapter != null)
         {
-            compareContainers(kind, live, restored);
+            compareAdapted(anatomy, live, restored);
         }
         else if (live.getClass().isArray())
         {
             compareArrays(live, restored);
         }
-        else
+        else if (anatomy.serialForm == null || !compareReplacements(anatomy, live, restored))
         {
-            require(live.getClass() == restored.getClass(), "another class");
-            if (form != null && form.source().json == null)
+            if (anatomy.isCollection && !anatomy.isCustom)
             {
-                compareObjects(form, live, restored);
+                compareCollections(anatomy, live, restored);
             }
             else
             {
-                compareForeign(live, restored);
+                compareObjects(anatomy, live, restored);
             }
         }
+    }
+
+    private boolean isFirstVisit(final Object live, final Object restored)
+    {
+        return visited.put(restored, live) != live;
     }
 
     /** Whether two mutable objects are met for the first time. */
@@ -198,7 +206,7 @@ final class Comparison
         }
         if (isFormat1 || scope == Scope.CUSTOM_ENCODING)
         {
-            return visited.put(restored, live) != live;
+            return isFirstVisit(live, restored);
         }
         final int number = liveNumbers.meet(live);
         require(number == restoredNumbers.meet(restored), "a copy of an object that it shares with another field");
@@ -236,111 +244,197 @@ final class Comparison
         }
     }
 
-    private void compareObjects(final Layout.Form form, final Object live, final Object restored)
+    private void compareAdapted(final Anatomy anatomy, final Object live, final Object restored)
     {
-        if (!form.source().isRecord && !mutables.isValueObject(live) && !areNew(live, restored))
+        final Object earlier = adapted.putIfAbsent(live, restored);
+        require(earlier == null || earlier == restored || !anatomy.isMutable || scope == Scope.CUSTOM_ENCODING,
+            "a copy of an object that it shares with another field");
+        if (earlier != restored)
+        {
+            enter(Scope.ADAPTER);
+            final Object stored = anatomy.adapter.split(live).get(0);
+            final Object again = anatomy.adapter.split(restored).get(0);
+            // Items without equals would make equal contents look different.
+            require(!anatomy.definesEquals || !Objects.deepEquals(stored, again) || live.equals(restored),
+                "another value");
+            push(1, i -> compare(stored, again));
+        }
+    }
+
+    /** Returns false unless other objects stand for both values, whose own classes then do not matter. */
+    private boolean compareReplacements(final Anatomy anatomy, final Object live, final Object restored)
+    {
+        final SerialForm other = marks.anatomyOf(restored).serialForm;
+        final Object replacement = anatomy.serialForm.replacementOf(live);
+        if (replacement == live || other == null || anatomy.isNamed || anatomy.isCustom)
+        {
+            return false;
+        }
+        if (isFirstVisit(live, restored))
+        {
+            enter(Scope.HIDDEN);
+            final Object counterpart = other.replacementOf(restored);
+            push(1, i -> compare(replacement, counterpart));
+        }
+        return true;
+    }
+
+    private void compareObjects(final Anatomy anatomy, final Object live, final Object restored)
+    {
+        require(live.getClass() == restored.getClass(), "another class");
+        final boolean isInState = scope != Scope.CUSTOM_ENCODING && scope != Scope.COLLECTION;
+        final boolean isShareable = anatomy.hasIdentity && (isInState || anatomy.isNamed);
+        if (isShareable ? !areNew(live, restored) :
+            (anatomy.mayRecur || anatomy.hasIdentity) && !isFirstVisit(live, restored))
         {
             return;
         }
-        push(form.parts().size(), i ->
+        if (anatomy.isCustom && scope != Scope.COLLECTION)
         {
-            field = form.parts().get(i).field();
-            scope = field.json() == null ? scope : Scope.CUSTOM_ENCODING;
-            compare(field.get(live), field.get(restored));
-        });
-        for (final StoredField each : form.source().fields.values())
+            scope = Scope.CUSTOM_ENCODING;
+        }
+        compareFields(anatomy, live, restored);
+        if (anatomy.isCollection)
         {
-            if (checksOpaqueFields && each.isOpaque() && !Objects.deepEquals(each.get(live), each.get(restored)))
+            compareItems(live, restored, true);
+        }
+        else if (anatomy.serialForm != null)
+        {
+            enter(Scope.HIDDEN);
+            compareSerialForms(anatomy.serialForm, live, restored);
+        }
+    }
+
+    private void compareSerialForms(final SerialForm form, final Object live, final Object restored)
+    {
+        final List<Object> left = form.contentsOf(live);
+        final List<Object> right = form.contentsOf(restored);
+        require(left.size() == right.size(), "other contents");
+        push(left.size(), i -> compare(left.get(i), right.get(i)));
+        final Object replacement = form.replacementOf(live);
+        push(replacement == live ? 0 : 1, i -> compare(replacement, form.replacementOf(restored)));
+    }
+
+    private void compareFields(final Anatomy anatomy, final Object live, final Object restored)
+    {
+        push(anatomy.parts.size(), i ->
+        {
+            final Anatomy.Part part = anatomy.parts.get(i);
+            final Object left = part.reader().apply(live);
+            final Object right = part.reader().apply(restored);
+            if (anatomy.isNamed || field == null)
             {
-                field = each;
+                field = part;
+                enter(part.field().isSynthetic() || Shapes.isOfJdk(part.field().getDeclaringClass()) ?
+                    Scope.HIDDEN : Scope.STATE);
+            }
+            scope = part.isCustom() ? Scope.CUSTOM_ENCODING : scope;
+            if (!part.isOpaque() && !(left == live && right == restored))
+            {
+                compare(left, right);
+            }
+            else if (part.isOpaque() && checksOpaqueFields && !Objects.deepEquals(left, right))
+            {
                 throw new StateException("its type cannot be stored: make the field transient, or use another type");
             }
-        }
+        });
     }
 
-    private void compareForeign(final Object live, final Object restored)
+    private void compareCollections(final Anatomy anatomy, final Object live, final Object restored)
     {
-        final boolean isMutable = scope == Scope.STATE &&
-            Internals.stateFieldsOf(live.getClass()).anyMatch(each -> !Modifier.isFinal(each.getModifiers()));
-        if (isMutable ? areNew(live, restored) : visited.put(restored, live) != live)
+        final boolean isJson = isFormat1 || scope == Scope.CUSTOM_ENCODING;
+        if (scope == Scope.CUSTOM_ENCODING && !isOrdered(live) && live.equals(restored))
         {
-            scope = scope == Scope.COLLECTION ? scope : Scope.CUSTOM_ENCODING;
-            if (Internals.isOfJdk(live.getClass()) && !(live instanceof Comparator) &&
-                StoredClass.definesEquals(live.getClass()))
-            {
-                require(live.equals(restored), "another value");
-            }
-            else if (!(live instanceof Collator && live.equals(restored)))
-            {
-                compareForeignFields(live, restored);
-            }
-        }
-    }
-
-    private void compareForeignFields(final Object live, final Object restored)
-    {
-        final List<Function<Object, Object>> readers = FOREIGN.get(live.getClass());
-        push(readers.size(), i -> compare(readers.get(i).apply(live), readers.get(i).apply(restored)));
-    }
-
-    private void compareContainers(final Container kind, final Object live, final Object restored)
-    {
-        if (scope == Scope.CUSTOM_ENCODING && kind.isUnordered(live) && live.equals(restored))
-        {
-            // Its keys may have classes that cannot be sorted.
             return;
         }
-        if ((isFormat1 || scope == Scope.CUSTOM_ENCODING) && CollectionKind.isImmutable(live))
+        if (isJson && CollectionKind.isImmutable(live))
         {
             // JSON keeps only the contents of these.
-            final boolean isOrdered = CollectionKind.hasDefinedOrder(live);
-            compareItems(isOrdered ? Container.ANY : Container.HASH_SET, live, restored);
+            compareItems(live, restored, isOrdered(live));
             return;
         }
-        require(kind == Container.of(restored) && (kind != Container.CUSTOM || live.getClass() == restored.getClass()),
-            "another kind of collection");
-        if (kind.isMutable() && !areNew(live, restored))
+        require(areOfOneKind(live, restored), "another kind of collection");
+        if (anatomy.hasIdentity && !areNew(live, restored))
         {
             return;
         }
-        compareItems(kind, live, restored);
-        if (kind == Container.CUSTOM)
+        if (!anatomy.isWrapper)
         {
+            compareItems(live, restored, isOrdered(live) || !Shapes.isOfJdk(live.getClass()));
             scope = Scope.COLLECTION;
-            compareForeignFields(live, restored);
-            if (live instanceof TreeSet && !(Internals.MAP_OF_TREE_SET.apply(live) instanceof TreeMap))
-            {
-                throw new StateException("it is a view of a TreeSet: create the view where you use it");
-            }
-            require(!(live instanceof LinkedHashMap) ||
-                Internals.ACCESS_ORDER.apply(live).equals(Internals.ACCESS_ORDER.apply(restored)), "another order");
-            compare(CollectionKind.comparatorOf(live), CollectionKind.comparatorOf(restored));
         }
+        compareFields(anatomy, live, restored);
+        if (live instanceof TreeSet && !(Internals.MAP_OF_TREE_SET.apply(live) instanceof TreeMap))
+        {
+            throw new StateException("it is a view of a TreeSet: create the view where you use it");
+        }
+        compare(comparatorOf(live), comparatorOf(restored));
     }
 
-    private void compareItems(final Container kind, final Object live, final Object restored)
+    /** The classes of {@code List.of} and its relatives depend on how they were made. */
+    private static boolean areOfOneKind(final Object live, final Object restored)
     {
-        final Items left = new Items(kind, live, layout);
-        final Items right = new Items(kind, restored, layout);
-        require(left.count == right.count, "another number of items");
-        final int stride = kind.hasEntries(live) ? 2 : 1;
-        final boolean isHashed = live instanceof HashMap || live instanceof HashSet || kind == Container.SET_OF ||
-            kind == Container.MAP_OF;
-        push(left.count, i ->
+        final Class<?> outer = live.getClass().getEnclosingClass();
+        if (outer == null || !outer.getName().equals("java.util.ImmutableCollections"))
         {
-            final Object item = left.next();
-            final Object counterpart = right.next();
-            if (isHashed && i % stride == 0 && item != counterpart &&
-                !(finds(live, item) && finds(restored, counterpart)))
+            return live.getClass() == restored.getClass();
+        }
+        return outer == restored.getClass().getEnclosingClass() && (live instanceof Map) == (restored instanceof Map) &&
+            (live instanceof List<?> list ? restored instanceof List<?> other &&
+            CollectionKind.rejectsNull(list) == CollectionKind.rejectsNull(other) : !(restored instanceof List));
+    }
+
+    private static Object comparatorOf(final Object collection)
+    {
+        final Object order = collection instanceof PriorityBlockingQueue<?> queue ?
+            queue.comparator() : CollectionKind.comparatorOf(collection);
+        return Comparator.naturalOrder().equals(order) ? null : order;
+    }
+
+    private static boolean isOrdered(final Object collection)
+    {
+        return !(collection instanceof Set || collection instanceof Map) || collection instanceof EnumSet ||
+            collection instanceof EnumMap || collection instanceof SortedSet || collection instanceof SortedMap ||
+            keysOf(collection).spliterator().hasCharacteristics(Spliterator.ORDERED);
+    }
+
+    private static Collection<?> keysOf(final Object collection)
+    {
+        return collection instanceof Map<?, ?> map ? map.keySet() : (Collection<?>)collection;
+    }
+
+    private void compareItems(final Object live, final Object restored, final boolean isOrdered)
+    {
+        final int count = keysOf(live).size();
+        require(count == keysOf(restored).size(), "another number of items");
+        final Iterator<?> left = Pairing.contentsOf(live).iterator();
+        final Iterator<?> right = isOrdered || count < 2 ?
+            Pairing.contentsOf(restored).iterator() : new Pairing(marks).counterparts(live, restored);
+        final boolean isHashed = !isOrdered || live instanceof HashMap || live instanceof HashSet;
+        final Object[] values = new Object[2];
+        push(live instanceof Map ? 2 * count : count, i ->
+        {
+            if (live instanceof Map && i % 2 == 1)
+            {
+                compare(values[0], values[1]);
+                return;
+            }
+            Object item = left.next();
+            Object counterpart = right.next();
+            if (live instanceof Map)
+            {
+                require(counterpart != null, "other keys");
+                values[0] = ((Map.Entry<?, ?>)item).getValue();
+                values[1] = ((Map.Entry<?, ?>)counterpart).getValue();
+                item = ((Map.Entry<?, ?>)item).getKey();
+                counterpart = ((Map.Entry<?, ?>)counterpart).getKey();
+            }
+            if (isHashed && item != counterpart && counterpart != null &&
+                !(keysOf(live).contains(item) && keysOf(restored).contains(counterpart)))
             {
                 throw new StateException("the hash code of a key has changed: do not change it while it is a key");
             }
             compare(item, counterpart);
         });
-    }
-
-    private static boolean finds(final Object table, final Object key)
-    {
-        return table instanceof Map<?, ?> map ? map.containsKey(key) : ((Collection<?>)table).contains(key);
     }
 }

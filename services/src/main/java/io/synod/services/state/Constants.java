@@ -35,8 +35,9 @@ public final class Constants
     Constants(final StateTypes types)
     {
         this.types = types;
-        final List<Class<?>> classes = types.classes.values().stream().<Class<?>>map(stored -> stored.type)
-            .filter(type -> !Internals.isOfJdk(type)).toList();
+        final List<Class<?>> classes = types.classes.values().stream()
+            .filter(stored -> stored.rule == null && !stored.isContext && !stored.isUndeclared)
+            .<Class<?>>map(stored -> stored.type).filter(type -> !Internals.isOfJdk(type)).toList();
         own = classes.stream().flatMap(ClassReferences::fieldsOf).distinct()
             .filter(field -> Modifier.isStatic(field.getModifiers()) && isWatched(field) && field.trySetAccessible())
             .toList();

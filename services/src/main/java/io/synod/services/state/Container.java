@@ -34,6 +34,9 @@ import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JavaType;
 
 import io.synod.services.json.CollectionKind;
+import io.synod.services.types.Instances;
+import io.synod.services.types.IterationOrder;
+import io.synod.services.types.Shapes;
 
 /**
  * The classes of the JDK that hold other values. A snapshot stores the ordinal, because a field of type {@code Map} may
@@ -150,7 +153,7 @@ enum Container
     boolean isUnordered(final Object value)
     {
         return this == HASH_SET || this == HASH_MAP || this == SET_OF || this == MAP_OF ||
-            (this == CUSTOM && !CollectionKind.hasDefinedOrder(value));
+            (this == CUSTOM && !IterationOrder.isDefined(value));
     }
 
     /** Whether this kind changes the order of its items even without a comparator. */
@@ -195,6 +198,12 @@ enum Container
     /** Returns an empty instance of a mutable kind. */
     Object create(final JavaType type)
     {
+        final Object foreign = (this == CUSTOM || this == ANY) && !Shapes.isOfJdk(type.getRawClass()) ?
+            Instances.empty(type.getRawClass()) : null;
+        if (foreign != null)
+        {
+            return foreign;
+        }
         return switch (this)
         {
             case ARRAY_LIST -> new ArrayList<>();
@@ -218,7 +227,8 @@ enum Container
             case ENUM_MAP -> new EnumMap(type.getKeyType().getRawClass());
             case ANY -> usualFor(type).create(type);
             default -> throw new StateException("it holds a collection that has a comparator, is a view, or has a " +
-                "special class: create that in a field's initializer, or copy it into a plain collection");
+                "special class: create that in a field's initializer, in a class with a constructor without " +
+                "parameters. Or declare it with its own class, or copy it into a plain collection");
         };
     }
 

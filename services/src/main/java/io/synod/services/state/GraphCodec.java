@@ -68,11 +68,15 @@ final class GraphCodec implements StateCodec
             @Override
             public void writeTo(final OutputStream out) throws IOException
             {
+                if (types.refusal != null)
+                {
+                    throw new IOException(types.refusal);
+                }
                 HeapReserve.during(reserve ->
                 {
                     final Object copy = writeAndRead(state, out, instances, reserve, types.constants::checkUnshared);
                     onLoaded.accept(copy);
-                    new Comparison(layout, false, () -> reserve.onProgress(out)).check(state, copy);
+                    new Comparison(layout.marks(), false, () -> reserve.onProgress(out)).check(state, copy);
                 });
             }
 
@@ -90,7 +94,7 @@ final class GraphCodec implements StateCodec
     {
         final Object copy = writeAndRead(
             state, OutputStream.nullOutputStream(), instances, new HeapReserve(0), types.constants::checkOwnUnshared);
-        new Comparison(layout, false, () -> {}).withoutOpaqueFields().check(state, copy);
+        new Comparison(layout.marks(), false, () -> {}).withoutOpaqueFields().check(state, copy);
         return copy;
     }
 

@@ -18,6 +18,8 @@ import java.util.stream.IntStream;
 import com.fasterxml.jackson.databind.JavaType;
 
 import io.synod.services.json.SealedTypes;
+import io.synod.services.types.Instances;
+import io.synod.services.types.Shapes;
 
 /** Restores what a {@link GraphWriter} has written, and checks each value against its declared type. */
 final class GraphReader
@@ -30,6 +32,7 @@ final class GraphReader
     private final List<Object> numberedCustom = new ArrayList<>();
     private final List<Heading> headings = new ArrayList<>();
     private final List<ContainerAssembly> unfilled = new ArrayList<>();
+    private final List<RuleAssembly> unjoined = new ArrayList<>();
     private final List<Place> homes = new ArrayList<>();
 
     /** The objects of constructors that have been filled. */
@@ -38,6 +41,8 @@ final class GraphReader
     private final Input in;
     private Supplier<Object> originals = () -> null;
     private Progress progress = () -> {};
+    private Place start;
+    private Object context;
     private boolean isMigration;
     private long mutablesMet;
 
@@ -64,6 +69,7 @@ final class GraphReader
 
     Object read(final Place place) throws IOException
     {
+        start = place;
         final Object[] result = new Object[1];
         final Assembly outermost = new Assembly.OfArray(result, place);
         stack.push(outermost);
@@ -114,6 +120,18 @@ final class GraphReader
                 throw StateException.at(Objects.toString(collection.field, "the state"), ex);
             }
         }
+        for (final RuleAssembly value : unjoined)
+        {
+            try
+            {
+                progress.onStep();
+                value.fill();
+            }
+            catch (final RuntimeException ex)
+            {
+                throw StateException.at(Objects.toString(value.field, "the state"), ex);
+            }
+        }
     }
 
     private void step() throws IOException
@@ -126,6 +144,11 @@ final class GraphReader
             {
                 collection.field = currentField();
                 unfilled.add(collection);
+            }
+            else if (top instanceof RuleAssembly value && value.isFilledLater())
+            {
+                value.field = currentField();
+                unjoined.add(value);
             }
             deliver(top.finish(), top.destination);
             return;
@@ -214,6 +237,8 @@ final class GraphReader
                 mutablesMet++;
                 yield in.oneOf(numberedCustom);
             }
+            case PARTS, NUMBERED_PARTS -> openParts(find(types.classes, in.name()), place, tag == Tag.NUMBERED_PARTS);
+            case CONTEXT -> context();
             case OBJECT -> openObject(place, true);
             case VALUE -> openObject(new Place(place.type()), false);
             case ARRAY -> open(new Assembly.OfArray(newArray(place), new Place(place.type().getContentType())));
@@ -231,6 +256,54 @@ final class GraphReader
     private Object readCustom(final Place place) throws IOException
     {
         return (place.json() != null ? place.json() : find(types.classes, in.name()).json).read(in.block());
+    }
+
+    private Object openParts(final StoredClass stored, final Place place, final boolean isNumbered)
+    {
+        final JavaType declared = place.type();
+        Input.require(stored.rule != null && declared.isTypeOrSuperTypeOf(stored.type));
+        Object initial = place.initial();
+        if (stored.rule.refills())
+        {
+            initial = number(stored.type.isInstance(initial) && claim(place) ? initial : Instances.empty(stored.type));
+            if (initial == null)
+            {
+                throw new StateException("Synod cannot create its " + stored.name + ": do that in a field's " +
+                    "initializer, or declare it with a class that has a constructor without parameters");
+            }
+        }
+        mutablesMet++;
+        final int slot = numberedCustom.size();
+        if (isNumbered)
+        {
+            numberedCustom.add(null);
+        }
+        final JavaType exact = stored.isUndeclared || declared.hasRawClass(stored.type) ?
+            declared : SealedTypes.subtype(declared, stored.type);
+        return open(new RuleAssembly(stored, stored.rule.parts(exact), initial, stack.peek().needsCompleteItems(),
+            isNumbered ? made -> numberedCustom.set(slot, made) : made -> {}));
+    }
+
+    /** Methods can pass on only a context that the factory has put into the service's instance, or into its helpers. */
+    private Object context()
+    {
+        final Deque<Object> pending = new ArrayDeque<>();
+        final ObjectNumbers met = new ObjectNumbers();
+        for (Object next = start.twin(); context == null; next = pending.poll())
+        {
+            final Object owner = next;
+            if (owner == null)
+            {
+                throw new StateException("it holds the context: keep that in a field of the service's class too, " +
+                    "and not in a timer's payload");
+            }
+            context = types.contextType.isInstance(owner) ? owner : null;
+            Internals.fieldsOf(owner.getClass())
+                .filter(field -> !Modifier.isStatic(field.getModifiers()) && !Shapes.isOfJdk(field.getDeclaringClass()))
+                .map(field -> Internals.reader(field).apply(owner))
+                .filter(value -> value != null && met.meet(value) == ObjectNumbers.NONE).forEach(pending::add);
+        }
+        return context;
     }
 
     private Object open(final Assembly assembly)

@@ -18,6 +18,8 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
+import io.synod.services.types.Rule;
+
 /**
  * Encodes an object graph, depth first, one chunk at a time. A mutable object gets a number when it is first met, and
  * is written as that number afterward. The stack is on the heap, so depth is no limit.
@@ -39,7 +41,7 @@ final class GraphWriter implements Input.Chunks
 
         void end()
         {
-            // Only records have a trailer.
+            // Most values end with their last item.
         }
     }
 
@@ -54,6 +56,7 @@ final class GraphWriter implements Input.Chunks
 
     /** The values of the root's fields, with their indexes; see {@link Tag#HOME}. */
     private final IdentityHashMap<Object, List<Integer>> homes = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, Object> unfinished = new IdentityHashMap<>();
     private final Layout layout;
     private final Consumer<Object> observer;
     private Predicate<Object> hasIdentity = record -> true;
@@ -182,7 +185,7 @@ final class GraphWriter implements Input.Chunks
         }
         else
         {
-            final Container kind = layout.forms().containsKey(value.getClass()) ? null : Container.of(value);
+            final Container kind = isRecreated && isReadOnly(value) ? Container.CUSTOM : layout.containerOf(value);
             if (kind == null)
             {
                 writeObject(value, layout.formOf(value));
@@ -192,6 +195,12 @@ final class GraphWriter implements Input.Chunks
                 writeContainer(value, kind, isRecreated || isRecreatedAtHome(value));
             }
         }
+    }
+
+    private boolean isReadOnly(final Object value)
+    {
+        final Layout.Form form = layout.find(value);
+        return form != null && form.source().isUndeclared;
     }
 
     private boolean isRecreatedAtHome(final Object value)
@@ -252,7 +261,8 @@ final class GraphWriter implements Input.Chunks
         final Container written = isRecreated && (value instanceof Collection || value instanceof Map) ?
             Container.ANY : kind;
         // An immutable collection that becomes mutable must not be shared.
-        if (!written.isMutable() || begin(kind.isMutable() ? value : new Object()))
+        if (!written.isMutable() ||
+            begin(kind.isMutable() && !(isRecreated && isReadOnly(value)) ? value : new Object()))
         {
             final Items items = new Items(written != kind && kind.isView() ? Container.CUSTOM : kind, value, layout);
             out.code(Tag.CONTAINER);
@@ -265,9 +275,17 @@ final class GraphWriter implements Input.Chunks
 
     private void writeObject(final Object value, final Layout.Form form)
     {
-        if (value instanceof Enum)
+        if (value instanceof Enum || !form.source().constants.isEmpty())
         {
             writeConstant(value, form);
+        }
+        else if (form.source().isContext)
+        {
+            out.code(Tag.CONTEXT);
+        }
+        else if (form.source().rule != null)
+        {
+            writeParts(value, form);
         }
         else if (form.source().json != null)
         {
@@ -287,18 +305,63 @@ final class GraphWriter implements Input.Chunks
         }
     }
 
+    /** A value that is made from its parts has no identity in a hash, because it may be a constant. */
+    private void writeParts(final Object value, final Layout.Form form)
+    {
+        final Rule rule = form.source().rule;
+        final boolean isMade = !rule.refills();
+        if (isMade && unfinished.containsKey(value))
+        {
+            throw new StateException("its " + form.source().type.getSimpleName() + " contains itself, but is made " +
+                "from its contents: use a mutable collection or a plain class for the cycle");
+        }
+        if (isMade ? beginOnce(value, customNumbers != null, Tag.PARTS, Tag.NUMBERED_PARTS) : begin(value))
+        {
+            if (!isMade)
+            {
+                out.code(Tag.PARTS);
+            }
+            out.name(form.name());
+            final List<Object> parts = rule.split(value);
+            final long mutablesBefore = mutablesMet;
+            unfinished.put(value, value);
+            stack.push(new Frame(parts.size())
+            {
+                @Override
+                void writeItem()
+                {
+                    write(parts.get(index), false);
+                }
+
+                @Override
+                void end()
+                {
+                    unfinished.remove(value);
+                    // A record must get the same trailer whether it has the parts or a reference to them.
+                    mutablesMet = isMade ? mutablesBefore : mutablesMet;
+                }
+            });
+        }
+    }
+
     /** Writes the tag of an object with a custom encoding. Returns false if it has written a reference instead. */
     private boolean beginCustom(final Object value)
     {
-        if (customNumbers == null || !CustomObjects.mayChange(value))
+        return beginOnce(
+            value, customNumbers != null && CustomObjects.mayChange(value), Tag.CUSTOM, Tag.NUMBERED_CUSTOM);
+    }
+
+    private boolean beginOnce(final Object value, final boolean isNumbered, final Tag plain, final Tag numbered)
+    {
+        if (!isNumbered)
         {
-            out.code(Tag.CUSTOM);
+            out.code(plain);
             return true;
         }
         final int number = customNumbers.meet(value);
         if (number == ObjectNumbers.NONE)
         {
-            out.code(Tag.NUMBERED_CUSTOM);
+            out.code(numbered);
             return true;
         }
         out.code(Tag.CUSTOM_REFERENCE);

@@ -38,7 +38,7 @@ public final class InitialValues
     /** Returns a schema with these values, as its version stores them. Format 1 and a manual state have none. */
     public Schema addTo(final Schema schema)
     {
-        final Layout layout = Layout.of(types, schema);
+        final Layout layout = Layout.of(types.in(schema), schema);
         final Layout.Form root = layout.forms().get(instance.getClass());
         final SortedMap<String, String> elements = new TreeMap<>(schema.elements());
         if (root != null)
@@ -50,7 +50,7 @@ public final class InitialValues
 
     private String hashOf(final Layout.Part part, final Layout.Form root, final Layout layout)
     {
-        final Layout single = new Layout(new HashMap<>(layout.forms()));
+        final Layout single = new Layout(new HashMap<>(layout.forms()), layout.marks());
         single.forms().put(
             instance.getClass(), new Layout.Form(root.name(), root.source(), List.of(part), root.constants(), false));
         final CRC32C hash = new CRC32C();

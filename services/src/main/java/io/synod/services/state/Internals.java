@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 
 import org.agrona.UnsafeApi;
 
+import io.synod.services.types.Shapes;
+
 /**
  * Reads fields that the JDK does not reveal, but that decide how an object behaves: what a comparator has captured,
  * what a view shows, and whether a map is in access order. It never writes.
@@ -35,7 +37,7 @@ public final class Internals
 
     static boolean isOfJdk(final Class<?> type)
     {
-        return type.getClassLoader() == null || type.getClassLoader().equals(ClassLoader.getPlatformClassLoader());
+        return Shapes.isOfJdk(type);
     }
 
     /** The fields of a class and of its superclasses. */
@@ -63,7 +65,7 @@ public final class Internals
             new IllegalStateException("this JDK has no " + type.getName() + "." + name + ": upgrade Synod")));
     }
 
-    /** The reader returns a number or char as its bits. */
+    /** The reader returns a char as a short. */
     public static Function<Object, Object> reader(final Field field)
     {
         final long offset = UnsafeApi.objectFieldOffset(field);
@@ -72,8 +74,10 @@ public final class Internals
             case "boolean" -> owner -> UnsafeApi.getBoolean(owner, offset);
             case "byte" -> owner -> UnsafeApi.getByte(owner, offset);
             case "short", "char" -> owner -> UnsafeApi.getShort(owner, offset);
-            case "int", "float" -> owner -> UnsafeApi.getInt(owner, offset);
-            case "long", "double" -> owner -> UnsafeApi.getLong(owner, offset);
+            case "int" -> owner -> UnsafeApi.getInt(owner, offset);
+            case "long" -> owner -> UnsafeApi.getLong(owner, offset);
+            case "float" -> owner -> UnsafeApi.getFloat(owner, offset);
+            case "double" -> owner -> UnsafeApi.getDouble(owner, offset);
             default -> owner -> UnsafeApi.getReference(owner, offset);
         };
         return owner -> unchecked.apply(field.getDeclaringClass().cast(Objects.requireNonNull(owner)));

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -80,7 +79,7 @@ public final class Isolation
     {
         try
         {
-            final Comparison comparison = new Comparison(new Layout(Map.of()), true, () -> {});
+            final Comparison comparison = new Comparison(Marks.NONE, true, () -> {});
             for (final Field field : Internals.fieldsOf(one.getClass()).toList())
             {
                 if (!Modifier.isStatic(field.getModifiers()))

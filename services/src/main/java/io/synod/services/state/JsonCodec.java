@@ -62,7 +62,7 @@ final class JsonCodec implements StateCodec
             reserve.grow(json.size());
             final Object copy = read(json.input(reserve), instances);
             onLoaded.accept(copy);
-            new Comparison(compared, true, reserve::check).check(state, copy);
+            new Comparison(compared.marks(), true, reserve::check).check(state, copy);
         });
         return json::writeTo;
     }
@@ -81,7 +81,7 @@ final class JsonCodec implements StateCodec
             final Object copy = read(json.input(new HeapReserve(0)), instances);
             if (isNextFormat2)
             {
-                new Comparison(written, true, () -> {}).withoutOpaqueFields().check(state, copy);
+                new Comparison(written.marks(), true, () -> {}).withoutOpaqueFields().check(state, copy);
             }
             return copy;
         }

@@ -3,6 +3,7 @@ package io.synod.services.state;
 
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -38,7 +39,7 @@ public final class MigrationPlan
         this.rules = rules;
         Stream.of(rules.renamed().keySet(), rules.removed(), rules.computed().keySet()).forEach(unusedRules::addAll);
         // The application's functions return objects of the new classes.
-        layout = new Layout(new HashMap<>(to.complete.forms()));
+        layout = new Layout(new HashMap<>(to.complete.forms()), to.complete.marks());
         for (final StoredClass old : from.classes.values())
         {
             final StoredClass next = successorOf(old);
@@ -102,12 +103,12 @@ public final class MigrationPlan
     {
         final StoredClass next = to.classes.get(newName(old.name, old.name));
         return next != null && next.isRecord == old.isRecord && next.type.isEnum() == old.type.isEnum() &&
-            (next.json == null) == (old.json == null) ? next : null;
+            (next.json == null) == (old.json == null) && (next.rule == null) == (old.rule == null) ? next : null;
     }
 
     private Map<Object, String> constantsOf(final StoredClass old, final StoredClass next)
     {
-        final Map<Object, String> names = new HashMap<>();
+        final Map<Object, String> names = new IdentityHashMap<>();
         old.constants.forEach((name, constant) ->
         {
             names.put(constant, newName(nameOf(old, name), name));
@@ -144,7 +145,10 @@ public final class MigrationPlan
         }
         next.fields.values().stream().filter(field -> rules.computed().containsKey(nameOf(next, field.name())))
             .forEach(field -> parts.put(field.name(), computed(next, field)));
-        NewComponents.required(next.type, parts::containsKey).forEach(component -> problems.add(
+        final List<String> required = !next.lacksConstructor() ? NewComponents.required(next.type, parts::containsKey) :
+            next.fields.values().stream().filter(field -> !field.isOpaque() && !parts.containsKey(field.name()))
+                .map(StoredField::name).toList();
+        required.forEach(component -> problems.add(
             nameOf(next, component) + " needs a value: add set(\"" + nameOf(next, component) + "\", ...)"));
         return Layout.inOrder(parts.values().stream());
     }
@@ -164,7 +168,7 @@ public final class MigrationPlan
             {
                 throw new StateException("the function in set(\"" + name + "\", ...) throws " + ex, ex);
             }
-        }, initialOf(owner, field) != null);
+        }, initialOf(to, owner, field) != null);
     }
 
     private Layout.Part carriedOver(
@@ -181,15 +185,16 @@ public final class MigrationPlan
                 TypeScan.nameOf(is) + ": add set(\"" + nameOf(next, target.name()) + "\", ...), or rename or " +
                 "remove the types that the new version lacks");
         }
-        final Container initial = initialOf(next, target);
+        final Container initial = initialOf(to, next, target);
         return new Layout.Part(new StoredField(target.name(), target.field(), source.json(), false), source::get,
-            isOtherCollection || (initial != null && initial != initialOf(old, source)));
+            isOtherCollection || (initial != null && initial != initialOf(from, old, source)));
     }
 
     /** The mutable collection that a field's initializer creates; null if there is none. */
-    private static Container initialOf(final StoredClass owner, final StoredField field)
+    private static Container initialOf(final StateTypes types, final StoredClass owner, final StoredField field)
     {
-        final Container kind = Container.of(field.get(owner.prototype));
+        final Object initial = field.get(owner.prototype);
+        final Container kind = initial == null ? null : types.complete.containerOf(initial);
         return kind != null && kind.isMutable() ? kind : null;
     }
 
@@ -220,11 +225,11 @@ public final class MigrationPlan
         {
             return next.isArray() && (old != byte[].class || next == old) && contentsConvert(was, is);
         }
-        if (!StateTypes.contentsOf(was).isEmpty())
+        if (from.find(old) == null && !StateTypes.contentsOf(was).isEmpty())
         {
             return next.isAssignableFrom(old) && contentsConvert(was, is);
         }
-        if (Internals.isOfJdk(old))
+        if (Internals.isOfJdk(old) && !from.shapes.isAdapted(old))
         {
             return (was.isPrimitive() || !is.isPrimitive()) && (old == next || Values.widens(old, next));
         }

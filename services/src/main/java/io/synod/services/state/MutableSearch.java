@@ -79,7 +79,7 @@ final class MutableSearch
             return true;
         }
         final Layout.Form form = layout.forms().get(value.getClass());
-        final Container kind = Container.of(value);
+        final Container kind = layout.containerOf(value);
         if (form != null && (form.source().isRecord || form.isValueClass()))
         {
             form.parts().stream().filter(part -> part.field().json() == null)
@@ -87,8 +87,8 @@ final class MutableSearch
         }
         else if (kind == null || kind.isMutable())
         {
-            return form != null ? form.source().json != null : layout.forms().values().stream()
-                .anyMatch(each -> each.source().json != null && each.source().type.isInstance(value));
+            final Layout.Form other = layout.find(value);
+            return other != null && other.source().hasNoIdentity();
         }
         else if (kind.hasEntries(value))
         {

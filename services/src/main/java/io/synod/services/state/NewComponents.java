@@ -22,6 +22,7 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 
 import io.synod.services.json.SealedTypes;
+import io.synod.services.types.Instances;
 
 /**
  * Finds new components that a record's constructor insists on, although older requests and snapshots lack them. It
@@ -54,7 +55,7 @@ public final class NewComponents
     {
         try
         {
-            return StoredClass.constructorOf(type).newInstance(!type.isRecord() ? new Object[0] :
+            return Instances.constructorOf(type).newInstance(!type.isRecord() ? new Object[0] :
                 Stream.of(type.getRecordComponents()).map(component -> component.getName().equals(omitted) ?
                     Values.absent(component.getType()) :
                     sampleOf(TypeFactory.defaultInstance().constructType(component.getGenericType()), depth + 1))

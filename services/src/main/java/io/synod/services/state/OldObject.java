@@ -71,7 +71,12 @@ public abstract class OldObject
         {
             return showItems(value);
         }
-        final CustomJson json = types.complete.formOf(value).source().json;
+        final StoredClass stored = types.complete.formOf(value).source();
+        if (stored.rule != null || stored.isContext)
+        {
+            return value;
+        }
+        final CustomJson json = stored.json;
         return json == null ? wrap(value, types) : new String(json.write(value), StandardCharsets.UTF_8);
     }
 

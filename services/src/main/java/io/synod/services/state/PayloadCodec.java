@@ -52,8 +52,7 @@ public final class PayloadCodec
     /** Whether any class that a payload can contain has one of Jackson's annotations. */
     public static boolean isNeeded(final StateTypes types)
     {
-        return new StateTypes(null, null, types.timer, types.visible).classes.values().stream()
-            .anyMatch(stored -> isAnnotated(stored.type));
+        return types.releasedPayloadClasses().stream().anyMatch(stored -> isAnnotated(stored.type));
     }
 
     public static boolean isAnnotated(final Class<?> type)
@@ -157,7 +156,7 @@ public final class PayloadCodec
         {
             new GraphWriter(payload, layout).writeTo(out);
             final byte[] bytes = out.toByteArray();
-            new Comparison(layout, false, () -> {}).check(payload, read(bytes));
+            new Comparison(layout.marks(), false, () -> {}).check(payload, read(bytes));
             return bytes;
         }
         catch (final IOException ex)

@@ -3,21 +3,28 @@ package io.synod.services.state;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.RecordComponent;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 
 import io.synod.services.json.CustomJson;
+import io.synod.services.json.TypeScan;
+import io.synod.services.types.Instances;
+import io.synod.services.types.Rule;
+import io.synod.services.types.Shape;
 
-/** A class, record or enum of the application that occurs in the state. Only {@link StateTypes} changes it. */
+/** A class, record or enum that occurs in the state. Only {@link StateScan} changes it. */
 final class StoredClass
 {
     /** The part that marks a value class in a schema. It affects hashes, so the active version decides. */
     static final String VALUE_MARK = "equals()";
+
+    /** The constant of a singleton. */
+    static final String INSTANCE = "INSTANCE";
 
     final String name;
     final Class<?> type;
@@ -30,10 +37,19 @@ final class StoredClass
     /** Null unless the class needs its custom encoding. */
     CustomJson json;
 
-    /** Null for the service's class, an enum, and a class with a custom encoding. */
-    Constructor<?> constructor;
+    /** Null unless the class is taken apart by a rule. */
+    Rule rule;
 
-    /** An instance as its constructor has left it; null unless this is a plain class. */
+    /** Whether this is stored field by field, and is not the service's class. */
+    boolean isCreatable;
+
+    /** Whether this is the service's context, for which a restore substitutes its own. */
+    boolean isContext;
+
+    /** Whether any list, set or map may be of this class. No schema has it, as class paths may differ. */
+    boolean isUndeclared;
+
+    /** An instance as its constructor has left it; null unless it has one without parameters. */
     Object prototype;
 
     StoredClass(final String name, final Class<?> type)
@@ -43,20 +59,42 @@ final class StoredClass
         isRecord = type.isRecord();
     }
 
-    /** Returns a record's canonical constructor, or the one without parameters. */
-    static Constructor<?> constructorOf(final Class<?> type)
+    static StoredClass undeclared(final Shape shape)
     {
-        try
+        final StoredClass stored = new StoredClass(shape.type().getName(), shape.type());
+        stored.isUndeclared = true;
+        stored.rule = shape.rule();
+        Stream.ofNullable(shape.instance()).forEach(instance -> stored.constants.put(INSTANCE, instance));
+        return stored;
+    }
+
+    /** As in a schema. */
+    String description()
+    {
+        if (rule != null)
         {
-            final Constructor<?> found = type.getDeclaredConstructor(!type.isRecord() ? new Class<?>[0] :
-                Stream.of(type.getRecordComponents()).map(RecordComponent::getType).toArray(Class<?>[]::new));
-            found.setAccessible(true);
-            return found;
+            return rule.parts(TypeFactory.defaultInstance().constructType(type)).stream().map(TypeScan::nameOf)
+                .collect(Collectors.joining(", ", "as ", ""));
         }
-        catch (final NoSuchMethodException ex)
-        {
-            throw new StateException(type.getName() + " needs a constructor without parameters", ex);
-        }
+        return json != null ? "custom" : isRecord ? "record" : "class";
+    }
+
+    /** Whether instances of subclasses are stored like those of this class. */
+    boolean coversSubclasses()
+    {
+        return json != null || rule != null || isContext;
+    }
+
+    /** Whether a hash has an instance wherever it occurs, whatever it holds. */
+    boolean hasNoIdentity()
+    {
+        return json != null || isContext || !constants.isEmpty() || (rule != null && !rule.refills());
+    }
+
+    /** Whether a restore creates instances without running a constructor. */
+    boolean lacksConstructor()
+    {
+        return isCreatable && Instances.constructorOf(type) == null;
     }
 
     static boolean definesEquals(final Class<?> type)
@@ -69,7 +107,7 @@ final class StoredClass
     /** Whether this is a plain class that overrides {@code equals}, and whose fields are final and plainly stored. */
     boolean isValueClass()
     {
-        return !isRecord && constructor != null && fields.values().stream().allMatch(field ->
+        return !isRecord && isCreatable && fields.values().stream().allMatch(field ->
             Modifier.isFinal(field.field().getModifiers()) && field.json() == null && !field.isOpaque()) &&
             !hasTransientFields() && definesEquals(type);
     }
@@ -89,13 +127,14 @@ final class StoredClass
 
     Object create(final Object... arguments)
     {
-        if (constructor == null)
+        if (!isCreatable)
         {
             throw new StateException("it holds a second " + type.getSimpleName());
         }
         try
         {
-            return constructor.newInstance(arguments);
+            final Constructor<?> constructor = Instances.constructorOf(type);
+            return constructor == null ? Instances.allocate(type) : constructor.newInstance(arguments);
         }
         catch (final ReflectiveOperationException ex)
         {

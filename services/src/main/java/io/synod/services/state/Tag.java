@@ -31,7 +31,13 @@ enum Tag
     /** Like {@link #CUSTOM}, for an object that {@link CustomObjects#mayChange}. These are numbered separately. */
     NUMBERED_CUSTOM,
     /** The number of such an object that has been met before. */
-    CUSTOM_REFERENCE;
+    CUSTOM_REFERENCE,
+    /** The name of a class with a rule, and its parts. One that is refilled gets a number. */
+    PARTS,
+    /** Like {@link #PARTS}, for one that is not refilled. It is numbered like {@link #NUMBERED_CUSTOM}. */
+    NUMBERED_PARTS,
+    /** The service's context, which a helper object holds. */
+    CONTEXT;
 
     static final List<Tag> ALL = List.of(values());
 

@@ -90,6 +90,18 @@ public final class Shapes
         return known.computeIfAbsent(type, this::decide);
     }
 
+    /** The shape of the class that implements a service. Its factory creates it, so only its fields matter. */
+    public Shape ofService(final Class<?> type)
+    {
+        return ofFields(type, true);
+    }
+
+    /** The application's own rules, by the classes that they keep. */
+    public Map<Class<?>, Rule> adapters()
+    {
+        return adapters;
+    }
+
     /** Whether the application has its own rule for a class. */
     public boolean isAdapted(final Class<?> type)
     {
@@ -170,15 +182,14 @@ public final class Shapes
         {
             return Shape.of(Shape.Kind.SEALED, type);
         }
-        final List<Field> fields = lineOf(type).filter(each -> !isOfJdk(each)).flatMap(Shapes::ownFields).toList();
-        final Class<?> base = lineOf(type).filter(Shapes::hasHiddenState).findFirst().orElse(null);
+        final List<Field> fields = fieldsOf(type);
+        final Class<?> base = hiddenBaseOf(type);
         final Object instance = base == null ? singletonOf(type, fields) : null;
         if (instance != null)
         {
             return new Shape(Shape.Kind.SINGLETON, type, List.of(), null, instance, null);
         }
-        final boolean serializesItself = lineOf(type).flatMap(each -> Stream.of(each.getDeclaredMethods()))
-            .anyMatch(method -> SERIALIZATION.contains(method.getName()));
+        final boolean serializesItself = serializesItself(type);
         final Rule rule = Conventions.ruleFor(type, !isAbstract && !serializesItself);
         if (rule != null)
         {
@@ -196,12 +207,7 @@ public final class Shapes
             return Shape.refusing(type, ", which is abstract: use a concrete class, or make it sealed (Kotlin needs " +
                 "jvmTarget 17 for that), or " + ADAPT);
         }
-        if (base != null)
-        {
-            return Shape.refusing(type, ", which inherits hidden fields from " + base.getName() + ": keep the data " +
-                "in fields of your own, or " + ADAPT);
-        }
-        return ofFields(type, fields, serializesItself);
+        return ofFields(type, false);
     }
 
     /** {@code added} are the fields that it adds to a collection of the JDK. */
@@ -220,17 +226,24 @@ public final class Shapes
             Shape.refusing(type, IterationOrder.REFUSAL) : Shape.of(Shape.Kind.COLLECTION, type);
     }
 
-    private static Shape ofFields(final Class<?> type, final List<Field> fields, final boolean serializesItself)
+    private static Shape ofFields(final Class<?> type, final boolean hasFactory)
     {
+        if (hiddenBaseOf(type) != null)
+        {
+            return Shape.refusing(type, ", which inherits hidden fields from " + hiddenBaseOf(type).getName() +
+                ": keep the data in fields of your own, or " + ADAPT);
+        }
+        final List<Field> fields = fieldsOf(type);
+        final boolean isInitialized = hasFactory || Instances.constructorOf(type) != null;
         for (final Field field : fields)
         {
-            if (isTransient(field) && serializesItself)
+            if (isTransient(field) && serializesItself(type))
             {
                 return Shape.refusing(type, ", which serializes its transient field " + field.getName() +
                     " with its own code: " + ADAPT);
             }
             // Names with $ are generated caches, which start empty.
-            if (isTransient(field) && !field.getName().startsWith("$") && Instances.constructorOf(type) == null)
+            if (isTransient(field) && !field.getName().startsWith("$") && !isInitialized)
             {
                 return Shape.refusing(type, ", whose transient field " + field.getName() + " would lack its initial " +
                     "value after a restore: add a constructor without parameters");
@@ -276,6 +289,22 @@ public final class Shapes
     {
         Class.forName(field.getDeclaringClass().getName(), true, field.getDeclaringClass().getClassLoader());
         return UnsafeApi.getReference(UnsafeApi.staticFieldBase(field), UnsafeApi.staticFieldOffset(field));
+    }
+
+    private static boolean serializesItself(final Class<?> type)
+    {
+        return lineOf(type).flatMap(each -> Stream.of(each.getDeclaredMethods()))
+            .anyMatch(method -> SERIALIZATION.contains(method.getName()));
+    }
+
+    private static List<Field> fieldsOf(final Class<?> type)
+    {
+        return lineOf(type).filter(each -> !isOfJdk(each)).flatMap(Shapes::ownFields).toList();
+    }
+
+    private static Class<?> hiddenBaseOf(final Class<?> type)
+    {
+        return lineOf(type).filter(Shapes::hasHiddenState).findFirst().orElse(null);
     }
 
     /** The abstract collections of the JDK only count changes and cache views. */

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.services.state;
+
+import java.lang.reflect.Field;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+
+import io.synod.services.json.Schema;
+import io.synod.services.types.Rule;
+
+/**
+ * What the application has declared about its classes, as far as the proof must know it. A field or class that is
+ * missing here is compared in full, so an encoder that overlooks one cannot hide it.
+ */
+final class Marks
+{
+    static final Marks NONE = new Marks();
+
+    /** By class, the fields that newer code has and the active version lacks. */
+    final Map<Class<?>, Set<Field>> inactive = new HashMap<>();
+
+    /** These are stored even if they are transient, as release 0.3.0 did for those with {@code JsonProperty}. */
+    final Set<Field> kept = new HashSet<>();
+
+    /** These must keep their initial values. */
+    final Set<Field> opaque = new HashSet<>();
+    final Set<Field> customFields = new HashSet<>();
+    final Set<Class<?>> customClasses = new HashSet<>();
+
+    /** The classes whose fields are named in messages. */
+    final Set<Class<?>> named = new HashSet<>();
+    final Map<Class<?>, Rule> adapters = new HashMap<>();
+
+    /** The first two names of the service's package; null if unknown. */
+    final String domain;
+
+    /** Each instance of the service has its own context, which is not state. */
+    final Class<?> contextType;
+
+    private final Map<Class<?>, Anatomy> anatomies = new ConcurrentHashMap<>();
+
+    private Marks()
+    {
+        domain = null;
+        contextType = Void.class;
+    }
+
+    /** {@code isActive} selects among names such as {@code Order.price}. */
+    Marks(final StateTypes types, final Predicate<String> isActive)
+    {
+        domain = types.root == null ? null : ClassReferences.domainOf(types.root.getRawClass());
+        contextType = types.contextType;
+        final Schema own = types.addTo(types.visible);
+        for (final StoredClass stored : types.classes.values())
+        {
+            if (stored.json != null)
+            {
+                customClasses.add(stored.type);
+            }
+            else if (stored.rule != null && types.shapes.isAdapted(stored.type))
+            {
+                adapters.put(stored.type, types.shapes.adapters().get(stored.type));
+            }
+            else if (!stored.fields.isEmpty())
+            {
+                named.add(stored.type);
+            }
+            stored.fields.values().forEach(field ->
+            {
+                final String name = stored.name + "." + field.name();
+                final boolean isNewer = (own.has(StateTypes.element(name)) || own.has(name)) && !isActive.test(name);
+                (isNewer ? inactive.computeIfAbsent(stored.type, type -> new HashSet<>()) :
+                    field.isOpaque() ? opaque : field.json() != null ? customFields : kept).add(field.field());
+            });
+        }
+    }
+
+    Anatomy anatomyOf(final Object value)
+    {
+        final Anatomy known = anatomies.get(value.getClass());
+        return known != null ? known : anatomies.computeIfAbsent(value.getClass(), type -> new Anatomy(type, this));
+    }
+}
