@@ -4,6 +4,7 @@ package io.synod.machine;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Stream;
 
 import org.agrona.DirectBuffer;
 
@@ -56,8 +57,10 @@ public final class VersionedPart
         state = supported == 0 ? null : code.serviceState();
         final List<byte[]> schemas = build == null ?
             List.of(schema, schema, schema) : List.of(build.baseSchema(), build.schemaOf100(), schema);
-        activations = supported == 0 ? List.of() :
-            schemas.stream().map(each -> VersionDescriptor.encode(key, supported, each)).toList();
+        final byte[] remarks = build == null ? new byte[0] : build.remarks();
+        final byte[] newest = ByteBuffer.allocate(schema.length + remarks.length).put(schema).put(remarks).array();
+        activations = supported == 0 ? List.of() : Stream.of(schemas.get(0), schemas.get(1), newest)
+            .map(each -> VersionDescriptor.encode(key, supported, each)).toList();
         hashes = schemas.stream().mapToLong(VersionedPart::hashOf).toArray();
         stored = build == null ? 0 : 1;
     }
@@ -122,7 +125,7 @@ public final class VersionedPart
     /** Whether a member with an older peer schema could not run the activation for this one. */
     public boolean isNewIn(final int level)
     {
-        return schemaHash(level) != schemaHash(level - 1);
+        return !activation(level).equals(activation(level - 1));
     }
 
     /** No snapshot of this member needs an older version than this one; 0 unless the state machine is a service. */

@@ -75,7 +75,7 @@ final class VersionRolloutTest
         @Override
         public ServiceBuild serviceBuild()
         {
-            return new ServiceBuild(new byte[1], new byte[50], 1, null);
+            return new ServiceBuild(new byte[1], new byte[50], new byte[9], 1, null);
         }
 
         @Override

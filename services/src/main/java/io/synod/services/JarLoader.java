@@ -2,6 +2,7 @@
 package io.synod.services;
 
 import java.io.IOException;
+import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -16,12 +17,14 @@ final class JarLoader extends URLClassLoader
     /** Both builds must use the same classes of these packages, even if the jar contains its dependencies. */
     private static final List<String> SHARED = List.of("java.", "io.synod.", "org.agrona.", "com.fasterxml.jackson.");
 
+    private static final String SPRING_BOOT_CLASSES = "!/BOOT-INF/classes/";
+
     /** Each named log, and each member of a simulation, asks for the same jar. */
     private static final Map<List<Object>, JarLoader> OPEN = new ConcurrentHashMap<>();
 
-    private JarLoader(final URL jar, final ClassLoader parent)
+    private JarLoader(final URL[] places, final ClassLoader parent)
     {
-        super(new URL[] {jar}, parent);
+        super(places, parent);
     }
 
     /** Throws {@link IllegalArgumentException} unless the jar itself has the class. */
@@ -30,8 +33,10 @@ final class JarLoader extends URLClassLoader
         try
         {
             final URL url = jar.toRealPath().toUri().toURL();
+            final URL[] places = Files.isDirectory(jar) ?
+                new URL[] {url} : new URL[] {url, URI.create("jar:" + url + SPRING_BOOT_CLASSES).toURL()};
             final JarLoader loader = OPEN.computeIfAbsent(List.of(url.toString(), Files.getLastModifiedTime(jar)),
-                key -> new JarLoader(url, JarLoader.class.getClassLoader()));
+                key -> new JarLoader(places, JarLoader.class.getClassLoader()));
             if (!loader.has(name))
             {
                 throw new ClassNotFoundException(name);
@@ -41,7 +46,7 @@ final class JarLoader extends URLClassLoader
         catch (final IOException | ClassNotFoundException ex)
         {
             throw new IllegalArgumentException("cannot load " + name + " from " + jar.toAbsolutePath() + " (" + ex +
-                "): pass the plain jar of the earlier build, and the full names that the classes had in it", ex);
+                "): pass the jar of the earlier build, and the full names that the classes had in it", ex);
         }
     }
 

@@ -21,6 +21,7 @@ import io.synod.services.events.Blocks;
 import io.synod.services.events.EventBuffer;
 import io.synod.services.events.EventQuery;
 import io.synod.services.json.JsonOutput;
+import io.synod.services.json.Schema;
 
 /** The {@link ServiceContext}, and the replicated state that Synod keeps for a service besides its fields. */
 final class ReplicatedContext implements ServiceContext
@@ -46,6 +47,9 @@ final class ReplicatedContext implements ServiceContext
     volatile int version;
     volatile Encoding encoding;
     long lastSequence;
+
+    /** The value of {@link CodeWatch#ELEMENT} for the active version; null if its activation has none. */
+    String activatedCode;
 
     private final JsonOutput output = new JsonOutput();
     private Phase phase = Phase.IDLE;
@@ -77,6 +81,19 @@ final class ReplicatedContext implements ServiceContext
     boolean isFormat1()
     {
         return version > 0 && !isFormat2();
+    }
+
+    /** Keeps what an activation or a snapshot records about the code, and returns the rest of its schema. */
+    Schema takeActivatedCode(final Schema stored)
+    {
+        activatedCode = stored.elements().get(CodeWatch.ELEMENT);
+        return stored.without(CodeWatch.ELEMENT::equals);
+    }
+
+    /** The schema of the active version, as a snapshot stores it. */
+    Schema storedSchema()
+    {
+        return activatedCode == null ? encoding.schema : encoding.schema.with(CodeWatch.ELEMENT, activatedCode);
     }
 
     /** The approximate heap usage of the events and the idempotency keys. */

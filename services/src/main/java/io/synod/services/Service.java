@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.synod.OrderedLog;
@@ -46,7 +47,6 @@ import io.synod.support.ServiceState;
  */
 public final class Service<S> implements ReplicatedStateMachine, Versioned
 {
-
     private final ReplicatedContext context = new ReplicatedContext(this::onPresenceEnded);
     private final Failures failures = new Failures();
     private final RequestRunner runner = new RequestRunner(context, failures);
@@ -57,6 +57,7 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     private final ServiceHeap heap = new ServiceHeap(context.brake);
     private final MigrationRehearsal rehearsal;
     private final WholeState whole;
+    private final CodeWatch codeWatch;
     private boolean isStarted;
     private long activatedNs;
 
@@ -68,6 +69,7 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
         rights = new ServiceRights(stamps, heap);
         rehearsal = new MigrationRehearsal(code, state, context);
         whole = new WholeState(state, context, failures, heap, rehearsal);
+        codeWatch = new CodeWatch(code, context);
     }
 
     /**
@@ -94,7 +96,8 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
      * Loads a service from the jar of an earlier build, for {@link #replacing} or to simulate an upgrade. Its classes
      * may have the same names as the current ones. Call {@link #withVersion} with the version of that build.
      *
-     * @param jar            a jar or a directory of classes. Classes that it lacks come from the class path.
+     * @param jar            a jar, also an executable one of Spring Boot, or a directory of classes. Classes that it
+     *                       lacks, and the libraries of Spring Boot's jar, come from the class path.
      * @param service        the full name of the interface.
      * @param implementation the full name of the class. Its constructor takes nothing, or the {@link ServiceContext}.
      * @throws IllegalArgumentException if the jar or one of the two classes cannot be loaded.
@@ -219,6 +222,33 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
         return this;
     }
 
+    /**
+     * Stops the member, or fails a simulation, after the first command or timer that finds a static field of the
+     * service's code changed. By default, such a change causes at most a warning at the next snapshot. The check reads
+     * all those fields each time, and stops all members alike, so it is meant for tests.
+     *
+     * @return this.
+     * @throws IllegalArgumentException if the class implements {@link ManualState}.
+     */
+    public Service<S> withStrictStaticFields()
+    {
+        checkNotStarted();
+        if (code.type.state == null)
+        {
+            throw new IllegalArgumentException("Synod does not inspect the fields of a ManualState");
+        }
+        code.isStrict = true;
+        return this;
+    }
+
+    private void checkStaticFields()
+    {
+        if (code.isStrict)
+        {
+            code.codeOf(context.version).requireConstants();
+        }
+    }
+
     private void checkNotStarted()
     {
         if (isStarted)
@@ -278,6 +308,7 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
         {
             throw new UncheckedIOException(ex);
         }
+        checkStaticFields();
         whole.onCommand(command.length(), command.timeNs());
     }
 
@@ -315,6 +346,7 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
             }
         }
         context.exit();
+        checkStaticFields();
     }
 
     @Internal
@@ -390,8 +422,8 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     @Override
     public ServiceBuild serviceBuild()
     {
-        return new ServiceBuild(code.baseSchema().toBytes(), code.schemaOf100().toBytes(), code.oldestRunnable(),
-            new Blueprint(code.type.service.type, code.implementation(), code.version));
+        return new ServiceBuild(code.baseSchema().toBytes(), code.schemaOf100().toBytes(), codeWatch.remark(),
+            code.oldestRunnable(), new Blueprint(code.type.service.type, code.implementation(), code.version));
     }
 
     private record Blueprint(Class<?> service, Class<?> implementation, int version) implements ServiceBuild.Blueprint
@@ -407,7 +439,8 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     @Override
     public void onActivation(final int version, final byte[] schema, final long timeNs)
     {
-        state.activate(version, Schema.parse(schema));
+        state.activate(version, context.takeActivatedCode(Schema.parse(schema)));
+        codeWatch.check(version);
         if (context.version == 0)
         {
             // So a position from another log is reported, instead of being mistaken for one of this log.
@@ -459,6 +492,7 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     {
         ServiceSnapshot.restoreContext(new DataInputStream(in), context, code::encodingOf);
         state.restore(in);
+        codeWatch.check(context.version);
     }
 
     @Override
@@ -484,6 +518,7 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
             List.of(Stream.of(context.timers.all().size(), context.presences.count(), context.events.count(),
                 failures.count(), failures.last(), context.outcomes.count(), whole.size())
                 .map(String::valueOf).toList()),
-            (state.proofNote() + " " + rehearsal.note()).strip()), runner.counts.table(name));
+            Stream.of(state.proofNote(), rehearsal.note(), codeWatch.note()).filter(note -> !note.isEmpty())
+                .collect(Collectors.joining(" "))), runner.counts.table(name));
     }
 }

@@ -23,6 +23,9 @@ final class ServiceCode
     int version = 1;
     int oldestVersion = 1;
 
+    /** Whether a static field that changes stops the member. The code that this one replaces is exempt. */
+    boolean isStrict;
+
     /** Both are null if this code replaces none. */
     ServiceCode previous;
     MigrationPlan migration;
@@ -51,7 +54,7 @@ final class ServiceCode
 
     void start()
     {
-        statics = type.state == null ? null : new StaticWatch(type);
+        statics = type.state == null ? null : new StaticWatch(type, isStrict);
         manualProof = type.state == null ? new ManualProof(first, context, ManualProof::freeHeap) : null;
         if (previous != null)
         {
@@ -65,6 +68,15 @@ final class ServiceCode
         if (statics != null)
         {
             statics.check();
+        }
+    }
+
+    /** In the strict mode, throws if a static field has changed since the start. */
+    void requireConstants()
+    {
+        if (statics != null)
+        {
+            statics.requireUnchanged();
         }
     }
 

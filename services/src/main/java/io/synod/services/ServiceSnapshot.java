@@ -33,7 +33,7 @@ record ServiceSnapshot(byte[] head, ReplicatedStateMachine.Snapshot events, Repl
         final DataOutputStream out = new DataOutputStream(head);
         out.writeLong(context.isFormat2() ? FORMAT_2 : FORMAT_1);
         out.writeInt(context.version);
-        Blocks.write(out, context.version == 0 ? new byte[0] : context.encoding.schema.toBytes());
+        Blocks.write(out, context.version == 0 ? new byte[0] : context.storedSchema().toBytes());
         context.writeTo(out);
         return new ServiceSnapshot(head.toByteArray(), context.events.snapshot(), state.snapshot());
     }
@@ -56,7 +56,7 @@ record ServiceSnapshot(byte[] head, ReplicatedStateMachine.Snapshot events, Repl
         {
             throw new IOException("the service's snapshot has the invalid version " + context.version);
         }
-        context.encoding = encodings.apply(context.version, Schema.parse(Blocks.read(in)));
+        context.encoding = encodings.apply(context.version, context.takeActivatedCode(Schema.parse(Blocks.read(in))));
         if (context.isFormat2() != (format == FORMAT_2))
         {
             throw new IOException("the format of the service's snapshot does not match its schema");

@@ -13,13 +13,16 @@ final class StaticWatch
     private final String service;
     private final Constants constants;
     private final Constants.Baseline atStart;
+    /** Null unless a change stops the member. */
+    private final Constants.Baseline strict;
     private volatile String note = "";
 
-    StaticWatch(final ServiceClass type)
+    StaticWatch(final ServiceClass type, final boolean isStrict)
     {
         service = type.service.type.getSimpleName();
         constants = type.stored.constants;
         atStart = constants.baseline();
+        strict = isStrict ? constants.strictBaseline() : null;
     }
 
     void check()
@@ -35,6 +38,18 @@ final class StaticWatch
         if (!changes.isEmpty())
         {
             note = warningOf(String.join(" and ", changes));
+        }
+    }
+
+    /** In the strict mode, throws if a static field has changed. */
+    void requireUnchanged()
+    {
+        final List<String> changes = strict == null ? List.of() : strict.changes();
+        if (!changes.isEmpty())
+        {
+            throw new IllegalStateException("in the service " + service + ", " + String.join(" and ", changes) +
+                " changed after startup, which withStrictStaticFields forbids: move it into the state, or declare " +
+                "it transient if no command depends on it");
         }
     }
 

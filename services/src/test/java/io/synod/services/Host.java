@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -68,6 +69,14 @@ final class Host<S> implements ReplicatedStateMachine.Timers
     Host<S> activateInRelease100(final Service<?> code)
     {
         return activate(code, code.serviceBuild().schemaOf100());
+    }
+
+    /** Activates a version as a member does, with the hash of its code. */
+    Host<S> activateWithRemarks(final Service<?> code)
+    {
+        final byte[] remarks = code.serviceBuild().remarks();
+        return activate(
+            code, ByteBuffer.allocate(code.schema().length + remarks.length).put(code.schema()).put(remarks).array());
     }
 
     private Host<S> activate(final Service<?> code, final byte[] schema)

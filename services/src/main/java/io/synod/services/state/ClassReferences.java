@@ -1,13 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.services.state;
 
-import java.io.BufferedInputStream;
-import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -21,16 +17,6 @@ import java.util.stream.Stream;
 /** The classes and static fields that the code of a class uses, as its constant pool lists them (JVMS 4.4). */
 final class ClassReferences
 {
-    private static final int TEXT = 1;
-    private static final int LONG = 5;
-    private static final int DOUBLE = 6;
-    private static final int FIELD = 9;
-    private static final int METHOD = 10;
-    private static final int INTERFACE_METHOD = 11;
-
-    /** The length of each kind of constant, by its tag; 0 if it has none that is fixed. */
-    private static final int[] LENGTHS = {0, 0, 0, 4, 4, 8, 8, 2, 2, 4, 4, 4, 4, 0, 0, 3, 2, 4, 4, 2, 2};
-
     private static final ClassValue<ClassReferences> KNOWN = new ClassValue<>()
     {
         @Override
@@ -39,6 +25,8 @@ final class ClassReferences
             return new ClassReferences(type);
         }
     };
+
+    final Class<?> type;
 
     /** Its supertypes, and the owners of the methods and fields that it uses. */
     final Set<Class<?>> classes = new LinkedHashSet<>();
@@ -49,6 +37,7 @@ final class ClassReferences
 
     private ClassReferences(final Class<?> type)
     {
+        this.type = type;
         supertypesOf(type).forEach(classes::add);
         isComplete = read(type);
     }
@@ -63,6 +52,22 @@ final class ClassReferences
             KNOWN.get(reached.get(i)).classes.stream().filter(isFollowed).filter(known::add).forEach(reached::add);
         }
         return reached.stream().map(KNOWN::get).toList();
+    }
+
+    /** Returns the references of a service's class, and of the application's classes whose code it can run. */
+    static List<ClassReferences> ofApplication(final Class<?> root)
+    {
+        final Predicate<Class<?>> isOwn = type -> domainOf(type).equals(domainOf(root));
+        final Set<Class<?>> roots = new LinkedHashSet<>(List.of(root));
+        List<ClassReferences> reached;
+        do
+        {
+            // No code needs to name a subtype that arrives as an argument.
+            reached = from(roots, isOwn);
+        }
+        while (roots.addAll(reached.stream().map(references -> references.type).filter(Class::isSealed)
+            .flatMap(type -> Stream.of(type.getPermittedSubclasses())).filter(isOwn).toList()));
+        return reached;
     }
 
     /** The first two parts of a package's name, such as {@code com.example}. They tell own code from libraries. */
@@ -85,53 +90,20 @@ final class ClassReferences
 
     private boolean read(final Class<?> type)
     {
-        try (InputStream file = type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class"))
+        try
         {
-            return file != null && addMembers(readPool(new DataInputStream(new BufferedInputStream(file))), type);
+            boolean areAllFound = true;
+            for (final ClassFile.Member member : ClassFile.of(type).members())
+            {
+                areAllFound &= member.owner().startsWith("[") ||
+                    addMember(member.owner(), member.field(), type.getClassLoader());
+            }
+            return areAllFound;
         }
         catch (final IOException unreadable)
         {
             return false;
         }
-    }
-
-    /** {@code first} and {@code second} are the indexes of other constants, if this kind has any. */
-    private record Constant(int tag, String text, int first, int second)
-    {
-    }
-
-    private static Constant[] readPool(final DataInputStream in) throws IOException
-    {
-        // The magic number and the version.
-        in.skipNBytes(Long.BYTES);
-        final Constant[] pool = new Constant[in.readUnsignedShort()];
-        for (int i = 1; i < pool.length; i += pool[i].tag == LONG || pool[i].tag == DOUBLE ? 2 : 1)
-        {
-            final int tag = in.readUnsignedByte();
-            if (tag != TEXT && (tag >= LENGTHS.length || LENGTHS[tag] == 0))
-            {
-                throw new IOException("a constant has the unknown tag " + tag);
-            }
-            final ByteBuffer body = ByteBuffer.allocate(Long.BYTES);
-            in.readFully(body.array(), 0, LENGTHS[tag]);
-            pool[i] = new Constant(tag, tag == TEXT ? in.readUTF() : null, body.getChar(), body.getChar());
-        }
-        return pool;
-    }
-
-    private boolean addMembers(final Constant[] pool, final Class<?> user)
-    {
-        boolean areAllFound = true;
-        for (final Constant member : pool)
-        {
-            if (member != null && (member.tag == FIELD || member.tag == METHOD || member.tag == INTERFACE_METHOD))
-            {
-                final String owner = pool[pool[member.first].first].text.replace('/', '.');
-                final String field = member.tag == FIELD ? pool[pool[member.second].first].text : null;
-                areAllFound &= owner.startsWith("[") || addMember(owner, field, user.getClassLoader());
-            }
-        }
-        return areAllFound;
     }
 
     /** {@code fieldName} is null for a method. */

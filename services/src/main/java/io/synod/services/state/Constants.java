@@ -6,9 +6,14 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -46,7 +51,7 @@ public final class Constants
             .flatMap(references -> references.statics.stream()).distinct()
             .filter(field -> !own.contains(field) && !field.getType().isPrimitive())
             .filter(field -> isWatched(field) && Modifier.isFinal(field.getModifiers())).toList();
-        initial = new Baseline();
+        initial = baseline();
     }
 
     private static boolean isWatched(final Field field)
@@ -93,33 +98,69 @@ public final class Constants
     /** Records the present values of the static fields of the state's classes. */
     public Baseline baseline()
     {
-        return new Baseline();
+        return new Baseline(own, this::dataIn);
+    }
+
+    /** Also records the static fields of the application's other classes, and those made for several threads. */
+    public Baseline strictBaseline()
+    {
+        final Class<?> root = types.root.getRawClass();
+        final Stream<Field> used = ClassReferences.ofApplication(root).stream()
+            .flatMap(references -> references.statics.stream())
+            .filter(field -> ClassReferences.domainOf(field.getDeclaringClass()).equals(ClassReferences.domainOf(root)))
+            .filter(field -> !Modifier.isTransient(field.getModifiers()) && field.trySetAccessible());
+        return new Baseline(Stream.concat(own.stream(), used).distinct().toList(),
+            value -> Stream.concat(dataIn(value).stream(), Stream.ofNullable(summaryOf(value))).toList());
+    }
+
+    /** What can be read of a value while other threads use it. */
+    private static Object summaryOf(final Object value)
+    {
+        if (value instanceof Number || value instanceof AtomicBoolean)
+        {
+            return value.toString();
+        }
+        if (value instanceof Map<?, ?> map)
+        {
+            return map.size();
+        }
+        if (value instanceof Collection<?> items)
+        {
+            return items.size();
+        }
+        return value instanceof AtomicReference<?> reference ? reference.get() : value;
     }
 
     /** The contents of the static fields at one time. */
     public final class Baseline
     {
-        private final List<List<Object>> values = own.stream().map(this::valuesOf).toList();
+        private final List<Field> fields;
+        private final Function<Object, List<Object>> contents;
+        private final List<List<Object>> values;
 
-        private Baseline()
+        private Baseline(final List<Field> fields, final Function<Object, List<Object>> contents)
         {
+            this.fields = fields;
+            this.contents = contents;
+            values = fields.stream().map(this::valuesOf).toList();
         }
 
         private List<Object> valuesOf(final Field field)
         {
-            return dataIn(read(field, null));
+            return contents.apply(read(field, null));
         }
 
         /** Names the fields that have changed since, as in "the static field Bank.lastId". */
         public List<String> changes()
         {
-            return IntStream.range(0, own.size()).filter(this::hasChanged).mapToObj(i -> nameOf(own.get(i))).toList();
+            return IntStream.range(0, fields.size()).filter(this::hasChanged).mapToObj(i -> nameOf(fields.get(i)))
+                .toList();
         }
 
         private boolean hasChanged(final int index)
         {
             final List<Object> before = values.get(index);
-            final List<Object> now = valuesOf(own.get(index));
+            final List<Object> now = valuesOf(fields.get(index));
             return before.size() != now.size() ||
                 !IntStream.range(0, now.size()).allMatch(at -> Values.isSame(before.get(at), now.get(at)));
         }
