@@ -21,8 +21,8 @@ public interface ServiceState
      */
     long hash(Runnable onProgress);
 
-    /** The newest version whose state an activation must migrate; 0 if there is none. It is constant. */
-    default int replacedVersion()
+    /** The newest version whose state the new classes or {@code onUpgrade} migrate; 0 if none. It is constant. */
+    default int migratedVersion()
     {
         return 0;
     }

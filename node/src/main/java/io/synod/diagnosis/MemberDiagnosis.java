@@ -56,11 +56,12 @@ record MemberDiagnosis(String who, MemberStatus before, MemberStatus now, long d
 
     static Symptom symptom(final String who, final Alarm alarm, final long lag)
     {
-        return new Symptom(
-            who + " " + alarm.kind().found() + ", for " + StatusFormat.duration(alarm.ageMs() / 1000) + " now" +
-                (lag > 0 ? ", and is behind by " + StatusFormat.number(lag) + " commands" : "") + ": " + alarm.cause(),
-            alarm.kind().meaning(),
-            alarm.kind().remedy());
+        final String brief = who + " " + alarm.kind().found() + ", for " + StatusFormat.duration(alarm.ageMs() / 1000) +
+            " now" + (lag > 0 ? ", and is behind by " + StatusFormat.number(lag) + " commands" : "");
+        final String found = brief + ": " + alarm.cause();
+        final boolean mayQuoteState =
+            alarm.kind() == AlarmKind.SNAPSHOT_UNRESTORABLE || alarm.kind() == AlarmKind.MIGRATION_FAILS;
+        return new Symptom(found, alarm.kind().meaning(), alarm.kind().remedy(), mayQuoteState ? brief : found);
     }
 
     /** Why the log is not truncated: the text of a {@link AlarmKind#LOW_ROOM} alarm from its first semicolon on. */

@@ -5,7 +5,7 @@ import io.synod.annotation.Internal;
 
 /**
  * Something that is wrong with a cluster: what was found, what it means, and the remedy. {@code withoutNames} replaces
- * {@code found} for viewers who may not see the names of logs.
+ * {@code found} for viewers who may not see the names of logs, or the state.
  */
 @Internal
 public record Symptom(String found, String means, String remedy, String withoutNames)

@@ -243,12 +243,14 @@ public final class VersionDiagnosis
             "the leader is about to activate it" : "all members support it, and 'synod activate' activates it";
     }
 
-    /** A table for the status page; empty if no state machine has a version. */
+    /** A table for the status page; empty if no state machine has a version. It quotes nothing from a state. */
     public Optional<StateTable> table()
     {
         final List<List<String>> rows = byMachine.keySet().stream().map(machine -> List.of(
             machine.isEmpty() ? "(main)" : machine, Integer.toString(active(machine)), deployed(machine),
-            newest(machine) > active(machine) ? awaited(machine) : "", oldCode(machine).orElse(""))).toList();
+            newest(machine) <= active(machine) ? "" :
+                failedTrials.isEmpty() ? awaitedWithoutFailure(machine) : "a trial migration has failed",
+            oldCode(machine).orElse(""))).toList();
         return rows.isEmpty() ? Optional.empty() : Optional.of(new StateTable(
             "Versions", List.of("state machine", "active", "deployed", "pending", "old code"), rows, ""));
     }

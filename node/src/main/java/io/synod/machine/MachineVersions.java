@@ -11,7 +11,9 @@ import java.util.TreeMap;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.StateMachineFault;
+import io.synod.failure.Reason;
 import io.synod.protocol.ConfigException;
+import io.synod.support.Causes;
 
 /**
  * Switches the versions of a state machine, or of each of its parts; see {@code docs/internals/machine-versions.md}.
@@ -67,9 +69,11 @@ public final class MachineVersions
         }
         catch (final Throwable ex)
         {
+            // A service that rejects its build names the remedy itself.
+            final String remedy = Causes.reasonOf(ex) == Reason.INVALID_CONFIG ? "" :
+                " That version cannot be rolled back: correct its code, keep its number, and restart the member.";
             throw new StateMachineFault(sequence, "this code fails where the log activates version " + version +
-                " of " + part + ", after command " + sequence + ". That version cannot be rolled back: " +
-                "correct its code, keep its number, and restart the member. It threw " + ex, ex);
+                " of " + part + ", after command " + sequence + "." + remedy + " It threw " + ex, ex);
         }
     }
 

@@ -152,7 +152,7 @@ public final class VersionedPart
     /** Whether the activation of the supported version would migrate a service's state, if it has one. */
     public boolean isMigrationPending()
     {
-        return isPending() && state != null && state.replacedVersion() >= Math.max(1, active);
+        return isPending() && state != null && state.migratedVersion() >= Math.max(1, active);
     }
 
     /** See {@link ServiceState#tryMigration}. Only for the thread that uses the state machine, between two entries. */

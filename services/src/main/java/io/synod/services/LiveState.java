@@ -13,6 +13,7 @@ import java.util.List;
 import io.synod.ReplicatedStateMachine;
 import io.synod.services.json.Schema;
 import io.synod.services.state.StateTypes;
+import io.synod.support.Causes;
 import io.synod.support.TemporaryFiles;
 
 /** The instance that runs the active version of a service. It is replaced at a restore, and at some activations. */
@@ -24,6 +25,8 @@ final class LiveState
     private final ServiceCode newest;
     private ServiceCode running;
     private Object instance;
+    private boolean isTrial;
+    private boolean isBorrowed;
 
     /** The code and the encoding of the version that is being activated. */
     private ServiceCode target;
@@ -55,21 +58,32 @@ final class LiveState
      */
     LiveState forTrial(final ServiceCode code, final ReplicatedContext other) throws IOException
     {
-        final ServiceCode active = code.codeOf(context.version);
-        Object copy = instance;
+        final LiveState trial = new LiveState(code, code.codeOf(context.version), instance, other, new Failures());
+        trial.isTrial = true;
+        trial.isBorrowed = !isManual();
         try
         {
-            copy = isManual() ? instance : loaded(context.encoding.state.copy(instance, active::instance, true));
+            if (!isManual() && running.type.stored.refusal == null)
+            {
+                trial.instance = loaded(context.encoding.state.copy(instance, trial.running::instance, true));
+                trial.isBorrowed = false;
+            }
         }
         catch (final IOException unstorable)
         {
-            // The migration may be the cure. It only reads the instance, unlike an onUpgrade that precedes it.
-            if (active.version > context.version)
+            // The new version may be the cure, so only a lack of heap fails the trial.
+            if (Causes.chainOf(unstorable).anyMatch(OutOfMemoryError.class::isInstance))
             {
                 throw unstorable;
             }
         }
-        return new LiveState(code, active, copy, other, new Failures());
+        return trial;
+    }
+
+    /** Whether this trial has no copy. It then only reads the live fields, and omits {@code onUpgrade}. */
+    boolean isBorrowed()
+    {
+        return isBorrowed;
     }
 
     Object instance()
@@ -145,7 +159,7 @@ final class LiveState
     /** New code may have changed its new fields before they were active, and for longer on some members than others. */
     private void resetInactiveFields()
     {
-        if (!isManual() &&
+        if (!isManual() && !isTrial &&
             (!context.isFormat2() || StateTypes.hasGrown(context.encoding.schema, nextEncoding().schema)))
         {
             try
@@ -166,7 +180,7 @@ final class LiveState
         {
             migrate(version);
         }
-        if (instance instanceof ServiceCallbacks<?> callbacks)
+        if (instance instanceof ServiceCallbacks<?> callbacks && !isBorrowed)
         {
             context.enter(ReplicatedContext.Phase.CHANGING, timeNs);
             callbacks.onUpgrade(version);

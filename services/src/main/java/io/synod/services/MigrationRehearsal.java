@@ -7,6 +7,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.support.Causes;
@@ -19,31 +20,49 @@ final class MigrationRehearsal implements ReplicatedStateMachine.Timers
     private final ServiceCode code;
     private final LiveState live;
     private final ReplicatedContext context;
+    private final boolean hasOnUpgrade;
     private boolean hasWarned;
+    private boolean hasOmittedCallback;
 
     MigrationRehearsal(final ServiceCode code, final LiveState live, final ReplicatedContext context)
     {
         this.code = code;
         this.live = live;
         this.context = context;
+        hasOnUpgrade = overridesOnUpgrade(code.implementation());
     }
 
-    /** See {@link io.synod.support.ServiceState#replacedVersion}. */
-    int replacedVersion()
+    /** See {@link io.synod.support.ServiceState#migratedVersion}. */
+    int migratedVersion()
     {
+        if (hasOnUpgrade && code.type.state != null)
+        {
+            return code.version - 1;
+        }
         return code.previous == null ? 0 : code.previous.version;
+    }
+
+    private static boolean overridesOnUpgrade(final Class<?> type)
+    {
+        return ServiceCallbacks.class.isAssignableFrom(type) && Stream.of(type.getMethods()).noneMatch(
+            each -> each.getName().equals("onUpgrade") && each.getDeclaringClass() == ServiceCallbacks.class);
     }
 
     /** Explains why the pending migration is not tried; empty if it is, or if there is none. */
     String note()
     {
+        if (hasOmittedCallback && context.version < code.version)
+        {
+            return "The onUpgrade of version " + code.version + " is not tried before its activation, because the " +
+                "state cannot be copied. Try it on a restored backup.";
+        }
         return obstacle().map(reason -> "The migration to version " + code.version + " is not tried before its " +
             "activation, because " + reason + ". Try it on a restored backup.").orElse("");
     }
 
     private Optional<String> obstacle()
     {
-        if (context.version == 0 || context.version > replacedVersion())
+        if (context.version == 0 || context.version > migratedVersion())
         {
             return Optional.empty();
         }
@@ -65,6 +84,7 @@ final class MigrationRehearsal implements ReplicatedStateMachine.Timers
         try
         {
             activateOnCopy(timeNs);
+            warnOnce();
             return null;
         }
         catch (final IOException | RuntimeException | Error ex)
@@ -92,6 +112,7 @@ final class MigrationRehearsal implements ReplicatedStateMachine.Timers
     {
         final ReplicatedContext copied = copyOfContext();
         final LiveState copy = live.forTrial(code.copyAfter(context.version, copied), copied);
+        hasOmittedCallback = hasOnUpgrade && copy.isBorrowed();
         copy.activate(code.version, code.schema());
         for (int version = context.version + 1; version <= code.version; version++)
         {

@@ -26,7 +26,8 @@ public interface ServiceCallbacks<T>
 
     /**
      * Called once for each version that becomes active, starting with version 1 in a new log. Fields that the version
-     * adds have their initial values. An exception stops the member.
+     * adds have their initial values. Members first call it on a copy of the state, and do not activate the version
+     * while that fails, so it must have no side effects outside the service. Otherwise, an exception stops the member.
      */
     default void onUpgrade(final int version)
     {

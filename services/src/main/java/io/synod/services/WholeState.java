@@ -177,9 +177,9 @@ final class WholeState implements ServiceState
     }
 
     @Override
-    public int replacedVersion()
+    public int migratedVersion()
     {
-        return rehearsal.replacedVersion();
+        return rehearsal.migratedVersion();
     }
 
     @Override

@@ -6,8 +6,10 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -27,6 +29,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @SuppressWarnings("SameNameButDifferent")
 class TrialMigrationTest
 {
+    static class Note
+    {
+    }
+
+    static final class Draft extends Note
+    {
+    }
+
     interface V1
     {
         enum Tier
@@ -48,6 +58,7 @@ class TrialMigrationTest
             final Set<Key> keys = new LinkedHashSet<>();
             final Map<String, Integer> byName = new TreeMap<>();
             final long[] totals = {0};
+            Note note = new Note();
 
             State(final ServiceContext context)
             {
@@ -60,13 +71,14 @@ class TrialMigrationTest
                 byTier.merge(tier, 1, Integer::sum);
                 keys.add(new Key(name, branch));
                 byName.put(name, branch);
+                note = name.equals("unstorable") ? new Draft() : note;
                 context.schedule(name, context.now().plusSeconds(5), name);
             }
 
             @Override
             public void onUpgrade(final int version)
             {
-                totals[0]++;
+                totals[0] += 1 / byName.getOrDefault("share", 1);
             }
         }
     }
@@ -144,7 +156,8 @@ class TrialMigrationTest
 
     private static Migration rules()
     {
-        return new Migration().rename("Tier.MID", "LOW").remove("Key.branch").set("totals", old -> old.get("totals"));
+        return new Migration().rename("Tier.MID", "LOW").remove("Key.branch").remove("note")
+            .set("totals", old -> old.get("totals"));
     }
 
     private static Service<V2.State> second(final Migration rules)
@@ -192,8 +205,8 @@ class TrialMigrationTest
     @Test
     void aRemovedConstantAndFailingCodeAreFound() throws IOException
     {
-        assertFails(pending(second(new Migration().remove("Tier.MID").remove("Key.branch")), "'MID','bob',0"),
-            "Tier.MID", "rename it");
+        assertFails(pending(second(new Migration().remove("Tier.MID").remove("Key.branch").remove("note")),
+            "'MID','bob',0"), "Tier.MID", "rename it");
         assertFails(pending(second(rules().timers(name -> 7))), "String");
         assertFails(pending(second(rules()), "'LOW','divisor',0"), "ArithmeticException", "onUpgrade");
         assertFails(pending(Service.of(Anything.class, Manual::new).withVersion(2)
@@ -215,6 +228,34 @@ class TrialMigrationTest
             assertArrayEquals(before, host.snapshot());
             assertEquals(timers, host.timers);
         }
+    }
+
+    @Test
+    void onUpgradeIsTriedWithoutNewClassesToo() throws IOException
+    {
+        assertEquals(1, first().withVersion(2).serviceState().migratedVersion());
+        assertEquals(0, Service.of(Anything.class, Manual::new).withVersion(2).serviceState().migratedVersion());
+        assertFails(pending(first().withVersion(2), "'LOW','share',0"), "ArithmeticException", "onUpgrade");
+
+        final Host<V1.State> host = pending(first().withVersion(2));
+        assertNull(trial(host));
+        assertEquals(1, host.service.state().totals[0]);
+    }
+
+    @Test
+    void aStateThatCannotBeCopiedIsOnlyReadAndTheStatusPageSaysSo()
+    {
+        final List<long[]> seen = new ArrayList<>();
+        final Migration rules = new Migration().rename("Tier.MID", "LOW").remove("Key.branch").remove("note")
+            .set("totals", old -> seen.add(old.get("totals")) ? old.get("totals") : null);
+        for (final Service<?> code : List.of(first().withVersion(2), second(rules)))
+        {
+            final Host<?> host = pending(code, "'LOW','unstorable',0");
+            assertNull(trial(host));
+            assertNull(trial(host));
+            assertTrue(host.service.tables().get(0).note().contains("onUpgrade of version 2 is not tried"));
+        }
+        assertEquals(List.of(1L, 1L), seen.stream().map(totals -> totals[0]).toList());
     }
 
     @Test

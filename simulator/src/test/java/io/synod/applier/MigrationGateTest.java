@@ -75,7 +75,7 @@ public final class MigrationGateTest
         }
 
         @Override
-        public int replacedVersion()
+        public int migratedVersion()
         {
             return 1;
         }

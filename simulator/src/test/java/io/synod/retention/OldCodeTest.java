@@ -3,6 +3,7 @@ package io.synod.retention;
 
 import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
@@ -17,6 +18,8 @@ import io.synod.node.ClusterAdmin;
 import io.synod.simulator.mutant.TestScript;
 import io.synod.support.ServiceBuild;
 import io.synod.transport.aeron.MemberAddress;
+import io.synod.transport.client.Alarm;
+import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.MachineVersion;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.VersionDetails;
@@ -103,6 +106,20 @@ public final class OldCodeTest
     {
         assertTrue(diagnosisWith(2, 1, 2).table().toString().contains("is still needed by member 1"));
         assertTrue(diagnosisWith(2, 2, 2).table().toString().contains("is no longer needed"));
+    }
+
+    @Test
+    void theTableOfVersionsDoesNotQuoteTheStateAfterAFailedTrial()
+    {
+        final MemberStatus status = new MemberStatus();
+        status.peers.add(new MemberStatus.Peer(0, true, 0, 0, 0, 0));
+        status.versions.add(new MachineVersion("", "", 2, 1, 1, true));
+        status.alarms.add(new Alarm(AlarmKind.MIGRATION_FAILS, 0, "no account ann"));
+        final VersionDiagnosis diagnosis = new VersionDiagnosis(
+            List.of(new ClusterAdmin.Answer(new MemberAddress(0, "127.0.0.1", 20_000), null, status)));
+        final String table = diagnosis.table().toString();
+        assertTrue(diagnosis.lines().toString().contains("no account ann"));
+        assertTrue(table.contains("a trial migration has failed") && !table.contains("no account ann"), table);
     }
 
     private static String statusWith(final int... stored)

@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -231,7 +232,7 @@ final class FailingServicesTest
     }
 
     @Test
-    void anEarlySnapshotThatFailsFailsDoctorAndReadinessUntilOneSucceeds() throws IOException
+    void anEarlySnapshotThatFailsFailsDoctorReadinessAndThePageUntilOneSucceeds() throws IOException
     {
         final String http = "127.0.0.1:" + LoopbackPorts.find(1)[0];
         try (LocalCluster cluster = builder(1, sums(amount -> {})).option("http", http).start())
@@ -243,6 +244,7 @@ final class FailingServicesTest
                 "log named: alarm.*Sum.sum is negative");
             assertTrue(cluster.node(0).metrics().contains("synod_alarm{kind=\"snapshot_unrestorable\"} 1"));
             assertEquals(503, readiness(http));
+            assertOnlyLocalViewersSee(http, "has snapshots that cannot be", "Sum.sum is negative");
 
             // The next snapshot is due when the log has ten times as many commands.
             IntStream.range(0, 9).forEach(i -> counters.forEach(counter -> counter.add(1)));
@@ -311,10 +313,38 @@ final class FailingServicesTest
         }
     }
 
+    private static HttpURLConnection open(final String http, final String path) throws IOException
+    {
+        return (HttpURLConnection)URI.create("http://" + http + path).toURL().openConnection(Proxy.NO_PROXY);
+    }
+
+    /** Waits until the status page has a finding. Its cause must be hidden from a viewer behind a proxy. */
+    private static void assertOnlyLocalViewersSee(final String http, final String finding, final String cause)
+        throws IOException
+    {
+        final long startNs = System.nanoTime();
+        while (!page(open(http, "/cluster.json")).contains(cause))
+        {
+            assertTrue(System.nanoTime() - startNs < PATIENCE.toNanos(), cause);
+            new SleepingMillisIdleStrategy(500).idle();
+        }
+        final HttpURLConnection proxied = open(http, "/cluster.json");
+        proxied.setRequestProperty("X-Forwarded-For", "127.0.0.2");
+        final String page = page(proxied);
+        assertTrue(page.contains(finding) && !page.contains(cause), page);
+    }
+
+    private static String page(final HttpURLConnection request) throws IOException
+    {
+        try (InputStream body = request.getInputStream())
+        {
+            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
     private static int readiness(final String http) throws IOException
     {
-        final HttpURLConnection probe =
-            (HttpURLConnection)URI.create("http://" + http + "/readyz").toURL().openConnection(Proxy.NO_PROXY);
+        final HttpURLConnection probe = open(http, "/readyz");
         try
         {
             return probe.getResponseCode();
