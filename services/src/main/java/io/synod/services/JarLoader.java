@@ -17,6 +17,7 @@ final class JarLoader extends URLClassLoader
     /** Both builds must use the same classes of these packages, even if the jar contains its dependencies. */
     private static final List<String> SHARED = List.of("java.", "io.synod.", "org.agrona.", "com.fasterxml.jackson.");
 
+    private static final String CLASS = ".class";
     private static final String SPRING_BOOT_CLASSES = "!/BOOT-INF/classes/";
 
     /** Each named log, and each member of a simulation, asks for the same jar. */
@@ -52,7 +53,15 @@ final class JarLoader extends URLClassLoader
 
     private boolean has(final String name)
     {
-        return SHARED.stream().noneMatch(name::startsWith) && findResource(name.replace('.', '/') + ".class") != null;
+        return SHARED.stream().noneMatch(name::startsWith) && findResource(name.replace('.', '/') + CLASS) != null;
+    }
+
+    /** The checks of a class read its file, which must not be the new build's. */
+    @Override
+    public URL getResource(final String name)
+    {
+        return name.endsWith(CLASS) && has(name.substring(0, name.length() - CLASS.length()).replace('/', '.')) ?
+            findResource(name) : super.getResource(name);
     }
 
     @Override

@@ -2,6 +2,7 @@
 package io.synod.services;
 
 import java.io.IOException;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.opentest4j.ValueWrapper;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -120,6 +122,14 @@ class ChangedCodeTest
                 IllegalStateException.class, () -> host.command("{'charge':[" + amount + "]}")).getMessage();
             assertTrue(failure.contains("the static field " + field + " changed"), failure);
         });
+    }
+
+    @Test
+    void theFileOfAnEarlierClassComesFromItsJarAlthoughTheClassPathHasThatName() throws IOException
+    {
+        Sources.compile(directory, List.of("package org.opentest4j; public class ValueWrapper {}")).close();
+        final URL file = JarLoader.load(directory, ValueWrapper.class.getName()).getResource("ValueWrapper.class");
+        assertTrue(file.toString().contains(directory.getFileName().toString()), file::toString);
     }
 
     @Test

@@ -193,6 +193,7 @@ class SixVersionsTest
             final SynodNode node = cluster.restart(0, code(LAST + 1));
             await(() -> node.fault() != null);
             assertTrue(node.fault().toString().contains("needs version 5 of the service Bank"), node.fault()::toString);
+            assertEquals(-1, node.fault().toString().indexOf("correct its code"), node.fault()::toString);
             assertEquals(2, Service.client(Bank.class, cluster.restart(0, code(LAST))).deposit("ann", 1));
         }
     }
