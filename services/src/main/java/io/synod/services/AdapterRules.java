@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 
 import io.synod.services.types.Instances;
+import io.synod.services.types.Origin;
 import io.synod.services.types.Rule;
 import io.synod.services.types.Shape;
 import io.synod.services.types.Shapes;
@@ -20,7 +21,7 @@ import io.synod.services.types.Shapes;
 final class AdapterRules
 {
     private static final TypeFactory TYPES = TypeFactory.defaultInstance();
-    private static final Shapes WITHOUT_ADAPTERS = new Shapes(Map.of());
+    private static final Shapes WITHOUT_ADAPTERS = new Shapes(Map.of(), new Origin(List.of()));
 
     private AdapterRules()
     {
@@ -45,7 +46,7 @@ final class AdapterRules
                     "@Adapters lists two adapters for " + kept.getName() + ": remove one of them");
             }
         });
-        return new Shapes(rules);
+        return new Shapes(rules, new Origin(List.of(annotated)));
     }
 
     private static Stream<Class<?>> listedBy(final Class<?> type)

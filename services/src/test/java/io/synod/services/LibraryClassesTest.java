@@ -38,6 +38,8 @@ public class LibraryClassesTest
     /** fastutil and Eclipse Collections generate each class for all primitive types. These are not for long. */
     private static final Pattern REPEATED = Pattern.compile(
         "(it[.]unimi|org[.]eclipse).*(Boolean|Byte|Short|Char|Int(?!erval)|Float|Double|Reference).*");
+    private static final Pattern NAMES_FIELD =
+        Pattern.compile("^(Holder|State\\d+)[.]value |^\\w+[.]\\w+ cannot be restored: | the static field \\w+[.]");
     private static final String KEPT = "kept";
     private static final String REFUSED = "refused: ";
 
@@ -97,12 +99,10 @@ public class LibraryClassesTest
             {
                 final Class<?> state = loader.loadClass("State" + i);
                 final Class<?> server = loader.loadClass("Server" + i);
-                for (final Specimen specimen : classes.get(i))
-                {
-                    run(specimen, "in an initializer", () -> restart(specimen, state, true));
-                    run(specimen, "in a method", () -> restart(specimen, state, false));
-                    run(specimen, "in a call", () -> call(specimen, server));
-                }
+                // Startup checks the initializers of a class only until it has accepted that class once.
+                classes.get(i).forEach(each -> run(each, "in an initializer", () -> restart(each, state, true)));
+                classes.get(i).forEach(each -> run(each, "in a method", () -> restart(each, state, false)));
+                classes.get(i).forEach(each -> run(each, "in a call", () -> call(each, server)));
             }
         }
         finally
@@ -164,12 +164,12 @@ public class LibraryClassesTest
             live = Host.active(Service.of(StateTest.Anything.class, factory));
             final Holder<Object> holder = live.service.state();
             holder.value = filled(specimen, isInitialized ? holder.value : specimen.create());
+            specimen.warmUp(holder.value);
             snapshot = live.snapshot();
         }
         catch (final IllegalArgumentException | IOException ex)
         {
-            return (ex.getMessage().matches("(?s)(Holder|State\\d+)[.]value.*|\\w+[.]\\w+ cannot be restored: .*") ?
-                REFUSED : "no field is named in ") + ex.getMessage();
+            return (NAMES_FIELD.matcher(ex.getMessage()).find() ? REFUSED : "no field is named in ") + ex.getMessage();
         }
         final Host<Holder<Object>> restored = live.restoredAs(Service.of(StateTest.Anything.class, factory));
         return !Arrays.equals(snapshot, restored.snapshot()) ? "a restored member writes another snapshot" :

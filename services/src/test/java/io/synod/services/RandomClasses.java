@@ -69,6 +69,8 @@ final class RandomClasses
             "public class " + name + " implements Dice.Probe {\n" + members() +
             "public static final BiConsumer<" + name + ", Long> FILL = (s, seed) -> s.fill(new Dice(seed));\n" +
             "record Pair<A, B>(A a, B b) {}\nsealed interface Any {}\n" +
+            "static final class Held<A> { final A a; Held(A a) { this.a = a; } }\n" +
+            "static class Outer { long n; class Inner { } Inner inner(long m) { n = m; return new Inner(); } }\n" +
             "record Copy<A>(List<A> items) { Copy { items = new ArrayList<>(items); } }\n" +
             IntStream.range(0, CLASSES).mapToObj(i -> "static final class C" + i + " implements Any {\n" +
                 members() + "}\n").collect(Collectors.joining()) + "}\n";
@@ -115,6 +117,11 @@ final class RandomClasses
             pick(List.of(creators)), add);
     }
 
+    private Type library(final String name, final String add)
+    {
+        return collection(name, add, "new " + name + "()");
+    }
+
     private Type type(final int depth)
     {
         if (depth == 0)
@@ -134,6 +141,18 @@ final class RandomClasses
         final List<Type> hazards = List.of(new Type("Copy" + of, "new Copy" + of + "(" + list.value + ")"),
             collection("Map" + pair, ".put" + both, "new TreeMap<>(Dice.order(1))", "new TreeMap<>(Dice.order(-1))"),
             new Type("Set<" + key.name + ">", map.value + ".keySet()"));
+        if (random.nextInt(4) == 0)
+        {
+            return pick(List.of(
+                new Type("Held" + of, make("Held" + of, "new Held" + of + "(" + item.value + ")", "{}")),
+                new Type("Outer.Inner", make("Outer.Inner", "new Outer().inner(d.nextLong())", "{}")),
+                new Type(list.name, "com.google.common.collect.ImmutableList." + of + "of(" + item.value + ")"),
+                library("kotlin.collections.ArrayDeque" + of, ".add(" + item.value + ")"),
+                library("org.eclipse.collections.impl.list.mutable.FastList" + of, ".add(" + item.value + ")"),
+                library("it.unimi.dsi.fastutil.objects.Object2ObjectLinkedOpenHashMap" + pair, ".put" + both),
+                collection("com.google.common.collect.LinkedListMultimap" + pair, ".put" + both,
+                    "com.google.common.collect.LinkedListMultimap.create()")));
+        }
         return pick(hasHazards && random.nextInt(6) == 0 ? hazards : List.of(item, object, list, map,
             collection("Set<" + object.name + ">", ".add(" + object.value + ")", "new LinkedHashSet<>()"),
             collection("Queue<" + key.name + ">", ".add(" + key.value + ")", "new PriorityQueue<>()",

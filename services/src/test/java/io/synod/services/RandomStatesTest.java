@@ -20,6 +20,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import com.google.common.collect.Multimap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -105,7 +106,7 @@ class RandomStatesTest
         final Object value, final IdentityHashMap<Object, Integer> met, final StringBuilder text)
         throws IllegalAccessException
     {
-        if (value == null || value instanceof Comparable)
+        if (value == null || (value instanceof Comparable && !(value instanceof Collection)))
         {
             text.append(value).append(' ');
             return;
@@ -135,6 +136,10 @@ class RandomStatesTest
         if (value instanceof Collection<?> collection)
         {
             return collection;
+        }
+        if (value instanceof Multimap<?, ?> multimap)
+        {
+            return multimap.entries().stream().flatMap(entry -> Stream.of(entry.getKey(), entry.getValue())).toList();
         }
         if (value instanceof Optional<?> optional)
         {

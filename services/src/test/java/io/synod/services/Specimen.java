@@ -65,12 +65,17 @@ record Specimen(Class<?> type, Executable creator)
             bound.matches("java[.]lang[.](Object|Number|Comparable.*)") ? Integer.class : null;
     }
 
+    private boolean hasEnums()
+    {
+        return Stream.of(type.getTypeParameters()).map(Specimen::argumentFor).anyMatch(DayOfWeek.class::equals);
+    }
+
     /** The type as a source declares it. */
     String declaration()
     {
         return type.getCanonicalName() + (type.getTypeParameters().length == 0 ? "" :
-            Stream.of(type.getTypeParameters()).map(variable -> argumentFor(variable).getName())
-                .collect(Collectors.joining(", ", "<", ">")));
+            Stream.generate((hasEnums() ? DayOfWeek.class : Integer.class)::getName)
+                .limit(type.getTypeParameters().length).collect(Collectors.joining(", ", "<", ">")));
     }
 
     /** Returns null if that fails. */
@@ -125,7 +130,8 @@ record Specimen(Class<?> type, Executable creator)
     private Object[] argumentsOf(final Executable executable, final int number)
     {
         final Class<?>[] types = executable.getParameterTypes();
-        final Object[] arguments = IntStream.range(0, types.length).mapToObj(i -> valueOf(types[i], number + i)).toArray();
+        final Object[] arguments =
+            IntStream.range(0, types.length).mapToObj(i -> valueOf(types[i], number + i)).toArray();
         return Stream.of(arguments).allMatch(Objects::nonNull) ? arguments : null;
     }
 
@@ -143,8 +149,7 @@ record Specimen(Class<?> type, Executable creator)
                 wanted == char.class ? (Object)(char)('a' + number) :
                 wanted == float.class ? (Object)(number / 32f) : (Object)(byte)number;
         }
-        final boolean hasEnums = Stream.of(type.getTypeParameters()).map(Specimen::argumentFor)
-            .anyMatch(DayOfWeek.class::equals);
+        final boolean hasEnums = hasEnums();
         final Object item = hasEnums ? DayOfWeek.of(1 + number % 7) : number;
         final List<Object> items = hasEnums ? List.of(item) : List.of(number + 9, number, number + 4);
         final Map<Object, Object> map = new LinkedHashMap<>();
@@ -180,6 +185,13 @@ record Specimen(Class<?> type, Executable creator)
             .forEach(method -> call(method, instance, numbers[0]));
     }
 
+    /** Fills the caches that an instance may have. */
+    void warmUp(final Object instance)
+    {
+        methods().filter(method -> method.getName().matches("hashCode|toString|keySet|values|entrySet|asMap"))
+            .forEach(method -> call(method, instance, 0));
+    }
+
     /** Shows an instance, adds to it, and then calls each method without parameters. That may empty it. */
     Map<String, String> observe(final Object instance)
     {
@@ -200,6 +212,8 @@ record Specimen(Class<?> type, Executable creator)
         return attempt(() ->
         {
             final Object[] arguments = argumentsOf(method, number);
+            // A public class may inherit the method from one that is not.
+            method.trySetAccessible();
             return arguments == null ? null : method.invoke(instance, arguments);
         });
     }

@@ -16,6 +16,8 @@ class KotlinState(context: ServiceContext) : Shown {
 
     class Account(val owner: String) : Balance by PlainBalance()
 
+    class Wallet : Balance by PlainBalance()
+
     class Tags(private val names: MutableList<String> = mutableListOf()) : List<String> by names {
         fun tag(name: String) { names += name }
     }

@@ -63,6 +63,9 @@ public final class TypeScan
     private final Map<String, Class<?>> named = new HashMap<>();
     private final Set<String> scanned = new HashSet<>();
 
+    /** The fields that lead to the one that is being scanned. */
+    private final Deque<String> path = new ArrayDeque<>();
+
     /** Null until the state is scanned, which must come last because it allows more. */
     private StateClass state;
     private Shapes shapes;
@@ -260,6 +263,7 @@ public final class TypeScan
         final Set<String> elementsBefore = Set.copyOf(elements.keySet());
         final Set<String> namedBefore = Set.copyOf(named.keySet());
         final Set<String> scannedBefore = Set.copyOf(scanned);
+        path.addLast(where + " > ");
         try
         {
             return scan(type, where);
@@ -272,6 +276,10 @@ public final class TypeScan
             isLenient = true;
             isReleased = false;
             return nameOf(type);
+        }
+        finally
+        {
+            path.removeLast();
         }
     }
 
@@ -346,7 +354,7 @@ public final class TypeScan
             if (state != null && instance != null)
             {
                 member.fixAccess(true);
-                checkInitial(member.getMember(), member.getValue(instance), where);
+                checkInitial(member.getMember(), member.getValue(instance), String.join("", path) + where);
             }
         }
     }
@@ -355,9 +363,7 @@ public final class TypeScan
     {
         if (value instanceof Collection || value instanceof Map)
         {
-            final int size = value instanceof Map<?, ?> map ? map.size() : ((Collection<?>)value).size();
-            final boolean isUnordered =
-                !CollectionKind.hasDefinedOrder(value) && (size > 1 || !CollectionKind.isImmutable(value));
+            final boolean isUnordered = isUnordered(value, where);
             final Shape.Kind kind = shapes.of(value.getClass()).kind();
             isReleased &= !isUnordered;
             if (isUnordered && !IterationOrder.isDefined(value) &&
@@ -371,6 +377,20 @@ public final class TypeScan
                     rejected(where, value.getClass(), ", a view that a restore would detach: create it in a method"));
             }
             state.initialValues().put(field, value);
+        }
+    }
+
+    private static boolean isUnordered(final Object value, final String where)
+    {
+        try
+        {
+            final int size = value instanceof Map<?, ?> map ? map.size() : ((Collection<?>)value).size();
+            return !CollectionKind.hasDefinedOrder(value) && (size > 1 || !CollectionKind.isImmutable(value));
+        }
+        catch (final RuntimeException ex)
+        {
+            throw rejected(where, value.getClass(), ", which Synod cannot iterate over (" + ex + "): use a plain " +
+                "collection, since only one thread runs the service");
         }
     }
 

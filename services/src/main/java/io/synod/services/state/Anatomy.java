@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -79,8 +80,8 @@ final class Anatomy
             marks.adapters.entrySet().stream().filter(each -> each.getKey().isAssignableFrom(type))
                 .min(Comparator.comparing(each -> each.getKey().getName())).map(Map.Entry::getValue).orElse(null);
         isValue = adapter == null && (Enum.class.isAssignableFrom(type) || Collator.class.isAssignableFrom(type) ||
-            type == Class.class || (isOfJdk && definesEquals && !isCollection && type != Optional.class &&
-            !Comparator.class.isAssignableFrom(type)));
+            type == Class.class || (definesEquals && !isCollection && (isOfJdk ?
+            type != Optional.class && !Comparator.class.isAssignableFrom(type) : !isNamed && isMessage(type))));
         isWrapper = isCollection && (outer == Collections.class || outer == Arrays.class);
         isMutable = isCollection ? !isWrapper && !isFixed :
             fields.stream().anyMatch(field -> !has(field, Modifier.FINAL) && !has(field, Modifier.TRANSIENT));
@@ -97,6 +98,13 @@ final class Anatomy
             .map(field -> new Part(
                 field, Internals.reader(field), marks.customFields.contains(field), marks.opaque.contains(field)))
             .toList();
+    }
+
+    /** Protobuf's classes cache sizes and hash codes in ordinary fields, and their {@code equals} omits nothing else. */
+    private static boolean isMessage(final Class<?> type)
+    {
+        return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass).anyMatch(
+            each -> each.getName().matches(".*[.]protobuf[.](ByteString|AbstractMessageLite)"));
     }
 
     private boolean matters(final Field field, final Marks marks)
@@ -121,8 +129,7 @@ final class Anatomy
     private static boolean isBufferOfLibrary(final Field field, final Marks marks)
     {
         final Class<?> type = field.getType();
-        return marks.domain != null && !ClassReferences.domainOf(field.getDeclaringClass()).equals(marks.domain) &&
-            !has(field, Modifier.FINAL) &&
+        return marks.isOfLibrary.test(field.getDeclaringClass()) && !has(field, Modifier.FINAL) &&
             (type.isArray() || type == int.class || Iterator.class.isAssignableFrom(type)) &&
             Stream.of(field.getDeclaringClass().getDeclaredFields()).anyMatch(each ->
                 each.getType().isArray() && !has(each, Modifier.STATIC | Modifier.FINAL | Modifier.TRANSIENT));

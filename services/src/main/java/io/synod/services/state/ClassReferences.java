@@ -11,8 +11,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
+import io.synod.services.types.Origin;
 
 /** The classes and static fields that the code of a class uses, as its constant pool lists them (JVMS 4.4). */
 final class ClassReferences
@@ -73,7 +74,7 @@ final class ClassReferences
     /** The first two parts of a package's name, such as {@code com.example}. They tell own code from libraries. */
     static String domainOf(final Class<?> type)
     {
-        return Stream.of(type.getPackageName().split("[.]")).limit(2).collect(Collectors.joining("."));
+        return Origin.domainOf(type);
     }
 
     /** The fields that a class declares, followed by those that it inherits from classes and interfaces. */

@@ -56,8 +56,8 @@ final class Comparison
     private enum Scope
     {
         STATE("A constructor must not change what it gets, and onLoaded must change only transient fields"),
-        HIDDEN("The active version does not store all that this object holds. Raise the service's version if an " +
-            "earlier release has activated it, or name an Adapter for the class in @Adapters"),
+        HIDDEN("Synod does not store all that this object holds. If an earlier release has activated the service's " +
+            "version, raise it. Otherwise create the object in a field's initializer, or name an Adapter for it"),
         ADAPTER("Its Adapter must keep all that it holds"),
         FORMAT_1("This version still has the encoding of release 0.3.0: make the field transient, or raise the " +
             "version. That resets a field that an annotation hides, and keeps it from then on"),
@@ -145,7 +145,7 @@ final class Comparison
         if (!isSame)
         {
             throw new StateException("it comes back with " +
-                (scope == Scope.COLLECTION ? "another comparator or view" : what) + ". " + scope.advice);
+                (scope == Scope.COLLECTION ? "another comparator, view or setting" : what) + ". " + scope.advice);
         }
     }
 
@@ -308,11 +308,24 @@ final class Comparison
     private void compareSerialForms(final SerialForm form, final Object live, final Object restored)
     {
         final List<Object> left = form.contentsOf(live);
-        final List<Object> right = form.contentsOf(restored);
-        require(left.size() == right.size(), "other contents");
+        final List<Object> right = contentsUnlessBroken(form, restored);
+        require(right != null && left.size() == right.size(), "other contents");
         push(left.size(), i -> compare(left.get(i), right.get(i)));
         final Object replacement = form.replacementOf(live);
         push(replacement == live ? 0 : 1, i -> compare(replacement, form.replacementOf(restored)));
+    }
+
+    /** Returns null if an object lacks so much that its own code fails. */
+    private static List<Object> contentsUnlessBroken(final SerialForm form, final Object restored)
+    {
+        try
+        {
+            return form.contentsOf(restored);
+        }
+        catch (final StateException broken)
+        {
+            return null;
+        }
     }
 
     private void compareFields(final Anatomy anatomy, final Object live, final Object restored)

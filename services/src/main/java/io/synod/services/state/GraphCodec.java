@@ -68,10 +68,7 @@ final class GraphCodec implements StateCodec
             @Override
             public void writeTo(final OutputStream out) throws IOException
             {
-                if (types.refusal != null)
-                {
-                    throw new IOException(types.refusal);
-                }
+                types.checkStorable();
                 HeapReserve.during(reserve ->
                 {
                     final Object copy = writeAndRead(state, out, instances, reserve, types.constants::checkUnshared);

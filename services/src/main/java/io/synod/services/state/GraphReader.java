@@ -184,7 +184,9 @@ final class GraphReader
     private void deliver(final Object value, final Place place)
     {
         final Class<?> type = place.type().getRawClass();
-        final boolean fits = value == null ? !type.isPrimitive() : Values.boxed(type).isInstance(value);
+        // A constructor may have put an Object[] into a field of the type T[].
+        final boolean fits = value == null ? !type.isPrimitive() :
+            Values.boxed(type).isInstance(value) || (type.isArray() && value == place.initial());
         final Assembly owner = stack.peek();
         owner.accept(fits ? value : converted(value, Values.boxed(type)));
         owner.index++;
@@ -261,7 +263,12 @@ final class GraphReader
     private Object openParts(final StoredClass stored, final Place place, final boolean isNumbered)
     {
         final JavaType declared = place.type();
-        Input.require(stored.rule != null && declared.isTypeOrSuperTypeOf(stored.type));
+        Input.require(stored.rule != null);
+        if (!declared.isTypeOrSuperTypeOf(stored.type))
+        {
+            throw new StateException("it would come back as a " + stored.type.getSimpleName() + ": declare it as " +
+                "that, or name an Adapter for " + declared.getRawClass().getSimpleName());
+        }
         Object initial = place.initial();
         if (stored.rule.refills())
         {

@@ -55,6 +55,7 @@ final class JsonCodec implements StateCodec
     public ReplicatedStateMachine.Snapshot snapshot(
         final Object state, final Supplier<?> instances, final Consumer<Object> onLoaded) throws IOException
     {
+        types.checkStorable();
         final Json json = new Json();
         HeapReserve.during(reserve ->
         {

@@ -35,8 +35,7 @@ final class Marks
     final Set<Class<?>> named = new HashSet<>();
     final Map<Class<?>, Rule> adapters = new HashMap<>();
 
-    /** The first two names of the service's package; null if unknown. */
-    final String domain;
+    final Predicate<Class<?>> isOfLibrary;
 
     /** Each instance of the service has its own context, which is not state. */
     final Class<?> contextType;
@@ -45,14 +44,14 @@ final class Marks
 
     private Marks()
     {
-        domain = null;
+        isOfLibrary = type -> false;
         contextType = Void.class;
     }
 
     /** {@code isActive} selects among names such as {@code Order.price}. */
     Marks(final StateTypes types, final Predicate<String> isActive)
     {
-        domain = types.root == null ? null : ClassReferences.domainOf(types.root.getRawClass());
+        isOfLibrary = types.shapes.origin()::isOfLibrary;
         contextType = types.contextType;
         final Schema own = types.addTo(types.visible);
         for (final StoredClass stored : types.classes.values())

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.services.state;
 
+import java.io.IOException;
 import java.lang.reflect.Field;
 import java.util.Collection;
 import java.util.List;
@@ -71,7 +72,7 @@ public final class StateTypes
         shapes = source.shapes();
         complete = Layout.of(this, name -> true);
         constants = shared != null || root == null ? shared : new Constants(this);
-        released = releasedClasses == null ? this : new StateTypes(source, releasedClasses, null, null, constants);
+        released = releasedClasses == null ? this : new StateTypes(source, releasedClasses, refusal, null, constants);
     }
 
     /**
@@ -98,6 +99,15 @@ public final class StateTypes
                 throw new IllegalArgumentException(refused.getMessage(), refused.getCause());
             }
             return new StateTypes(source, released, refused.getMessage(), released, null);
+        }
+    }
+
+    /** Throws if no snapshot can be complete. */
+    void checkStorable() throws IOException
+    {
+        if (refusal != null)
+        {
+            throw new IOException(refusal);
         }
     }
 

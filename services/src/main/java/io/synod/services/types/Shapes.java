@@ -77,11 +77,13 @@ public final class Shapes
 
     private final Map<Class<?>, Shape> known = new ConcurrentHashMap<>();
     private final Map<Class<?>, Rule> adapters;
+    private final Origin origin;
 
     /** {@code adapters} are the application's own rules. */
-    public Shapes(final Map<Class<?>, Rule> adapters)
+    public Shapes(final Map<Class<?>, Rule> adapters, final Origin origin)
     {
         this.adapters = Map.copyOf(adapters);
+        this.origin = origin;
     }
 
     /** Looks at one class, and not at the types of its fields. */
@@ -100,6 +102,11 @@ public final class Shapes
     public Map<Class<?>, Rule> adapters()
     {
         return adapters;
+    }
+
+    public Origin origin()
+    {
+        return origin;
     }
 
     /** Whether the application has its own rule for a class. */
@@ -175,7 +182,7 @@ public final class Shapes
             "collections, or " + ADAPT + ". A field that does not affect any result can be transient");
     }
 
-    private static Shape ofOther(final Class<?> type)
+    private Shape ofOther(final Class<?> type)
     {
         final boolean isAbstract = Modifier.isAbstract(type.getModifiers());
         if (isAbstract && type.isSealed())
@@ -197,10 +204,16 @@ public final class Shapes
         }
         final boolean isWrapper = !isAbstract && base == null && !serializesItself &&
             fields.stream().noneMatch(field -> isTransient(field) || field.getType().isArray()) &&
-            fields.stream().anyMatch(field -> isCollection(field.getType()));
+            fields.stream().anyMatch(field -> isCollection(field.getType()) &&
+            // A library's subclass may rely on the class of the collection that its superclass wraps.
+            (field.getDeclaringClass() == type || !origin.isOfLibrary(type)));
         if (isCollection(type) && !isWrapper)
         {
             return ofCollection(type, base == null ? List.of() : fields);
+        }
+        if (type.getName().equals("kotlin.Lazy"))
+        {
+            return Shape.refusing(type, ", whose function cannot be stored: compute the property in its getter");
         }
         if (isAbstract)
         {
@@ -226,7 +239,7 @@ public final class Shapes
             Shape.refusing(type, IterationOrder.REFUSAL) : Shape.of(Shape.Kind.COLLECTION, type);
     }
 
-    private static Shape ofFields(final Class<?> type, final boolean hasFactory)
+    private Shape ofFields(final Class<?> type, final boolean hasFactory)
     {
         if (hiddenBaseOf(type) != null)
         {
@@ -240,10 +253,16 @@ public final class Shapes
             if (isTransient(field) && serializesItself(type))
             {
                 return Shape.refusing(type, ", which serializes its transient field " + field.getName() +
-                    " with its own code: " + ADAPT);
+                    " with its own code: " + (origin.isOfLibrary(type) ? "" : "remove that code, or ") + ADAPT);
             }
             // Names with $ are generated caches, which start empty.
-            if (isTransient(field) && !field.getName().startsWith("$") && !isInitialized)
+            final boolean isMarked = isTransient(field) && !field.getName().startsWith("$");
+            if (isMarked && origin.isOfLibrary(field.getDeclaringClass()))
+            {
+                return Shape.refusing(type, ", whose transient field " + field.getName() + " belongs to a library " +
+                    "and may hold data: " + ADAPT);
+            }
+            if (isMarked && !isInitialized)
             {
                 return Shape.refusing(type, ", whose transient field " + field.getName() + " would lack its initial " +
                     "value after a restore: add a constructor without parameters");

@@ -5,6 +5,7 @@
  * <pre>
  *   Shapes --&gt; Shape                  one class: known, transparent or refused
  *          --&gt; Conventions --&gt; Rule   what the public methods of a library's class say about its contents
+ *          --&gt; Origin                 whether a transient field is the application's or a library's
  *   Instances, IterationOrder         new objects, and whether members agree on a collection's order
  * </pre>
  *

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
+import io.synod.services.ProofScripts;
 import io.synod.services.ServiceScripts;
 import io.synod.services.StateScripts;
 
@@ -85,10 +86,41 @@ final class ServiceMutantTest
         Mutant.of("A snapshot forgets the limit", STATE, "services/Brake.java",
             "Blocks.write(out, order);", "Blocks.write(out, new byte[0]);"));
 
+    private static final String SHAPES = "services/types/Shapes.java";
+    private static final String KEPT_FIELDS = "fields.stream().filter(field -> !isTransient(field))";
+    private static final List<Mutant> OF_ENCODERS = List.of(
+        Mutant.of("A synthetic field is not stored", STATE, SHAPES,
+            KEPT_FIELDS, KEPT_FIELDS + ".filter(field -> !field.isSynthetic())"),
+        Mutant.of("A field of the type long is not stored", STATE, SHAPES,
+            KEPT_FIELDS, KEPT_FIELDS + ".filter(field -> field.getType() != long.class)"),
+        Mutant.of("A library's transient field is the application's mark", STATE, SHAPES,
+            "final boolean serializesItself = serializesItself(type);", "final boolean serializesItself = false;")
+            .and("isTransient(field) && serializesItself(type)", "false")
+            .and("isMarked && origin.isOfLibrary(", "false && origin.isOfLibrary("),
+        Mutant.of("The scan overlooks a field", STATE, "services/state/StateScan.java",
+            "Stream.concat(shape.fields().stream(), annotated)", "shape.fields().stream().skip(isRoot ? 1 : 0)"),
+        Mutant.of("A layout lacks a field", STATE, "services/state/Layout.java",
+            "!field.isOpaque() && hasPart.test(field.name())", "!field.name().equals(\"sum\")"),
+        Mutant.of("A multimap loses its entries", STATE, "services/types/Multimaps.java",
+            "List.of(new ArrayList<>(map.keySet()), keys, values)", "List.of(List.of(), List.of(), List.of())"),
+        Mutant.of("A multimap loses the order of its keys", STATE, "services/types/Multimaps.java",
+            "if (!order.equals(new ArrayList<>(mapOf(target).keySet())))", "if (false)"),
+        Mutant.of("A table loses its cells", STATE, "services/types/Tables.java",
+            "List.of(rows, columns, values)", "List.of(List.of(), columns, values)"),
+        Mutant.of("A read-only collection loses an item", STATE, "services/types/ReadOnly.java",
+            "new ArrayList<>((Collection<?>)value)", "((Collection<?>)value).stream().skip(1).toList()"),
+        Mutant.of("A message loses its fields", STATE, "services/types/Conventions.java",
+            "call(read, target, parts.get(0))", "call(read, target, refills() ? parts.get(0) : new byte[0])"),
+        Mutant.of("A map loses its access order", STATE, "services/state/Container.java",
+            "? ACCESS_ORDER_MAP : kind", "? kind : kind")
+            .and("services/state/GraphReader.java", "fits && claim(place) ?",
+                "kind != Container.LINKED_HASH_MAP && fits && claim(place) ?"));
+
     @TestFactory
     List<DynamicTest> killsEveryMutant()
     {
         return MutantSuite.of(getClass(), MutantGroup.of(ServiceScripts.class, MUTANTS, 2),
-            MutantGroup.of(StateScripts.class, OF_STATES, 7));
+            MutantGroup.of(StateScripts.class, OF_STATES, 7),
+            MutantGroup.of(ProofScripts.class, OF_ENCODERS, 4));
     }
 }
