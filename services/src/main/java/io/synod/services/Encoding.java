@@ -8,7 +8,9 @@ import java.util.Objects;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
 
+import io.synod.services.calls.Codec;
 import io.synod.services.calls.Codecs;
 import io.synod.services.json.JsonText;
 import io.synod.services.json.Mappers;
@@ -30,17 +32,20 @@ final class Encoding
     final StateCodec state;
 
     private final JavaType timerType;
+    private final Codec timerJson;
     private final PayloadCodec payloads;
     private final ObjectMapper responses;
 
-    /** {@code timerType} is null if the service has no timers. */
+    /** {@code timerType} and {@code timerJson} are null if the service has no timers. */
     Encoding(
         final ServiceInterface service,
         final Schema schema,
         final JavaType timerType,
+        final Codec timerJson,
         final PayloadCodec payloads,
         final StateCodec state)
     {
+        this.timerJson = timerJson;
         this.payloads = payloads;
         this.schema = schema;
         isFormat2 = schema.has(Schema.FORMAT);
@@ -92,6 +97,10 @@ final class Encoding
             throw new IllegalArgumentException(type.getSimpleName() + " is not a timer's payload in the active " +
                 "version: let the class implement ServiceCallbacks<" + type.getSimpleName() + ">");
         }
+        if (schema.has(Schema.SHAPES))
+        {
+            return writeGraph(payload);
+        }
         if (schema.has(PayloadCodec.ELEMENT))
         {
             return payloads.write(payload);
@@ -100,13 +109,50 @@ final class Encoding
         return graph != null ? graph : responses.writerFor(timerType).writeValueAsBytes(payload);
     }
 
+    /** The state's encoding rejects a view, such as a key set. A call's encoding turns it into a copy. */
+    private byte[] writeGraph(final Object payload) throws IOException
+    {
+        try
+        {
+            return payloads.write(payload);
+        }
+        catch (final IllegalArgumentException rejected)
+        {
+            if (!payloads.survivesAsJson(payload))
+            {
+                throw rejected;
+            }
+            try
+            {
+                return payloads.write(timerJson.fromBytes(timerJson.toBytes(payload)));
+            }
+            catch (final IOException ex)
+            {
+                rejected.addSuppressed(ex);
+                throw rejected;
+            }
+        }
+    }
+
     Object readTimer(final byte[] payload) throws IOException
     {
         if (PayloadCodec.hasWritten(payload))
         {
             return payloads.read(payload);
         }
-        return responses.readValue(isFormat2 ?
-            JsonText.decode(payload, 0, payload.length) : new String(payload, StandardCharsets.UTF_8), timerType);
+        try
+        {
+            return responses.readValue(isFormat2 ?
+                JsonText.decode(payload, 0, payload.length) : new String(payload, StandardCharsets.UTF_8), timerType);
+        }
+        catch (final InvalidDefinitionException ex)
+        {
+            if (!schema.has(Schema.SHAPES))
+            {
+                throw ex;
+            }
+            // An earlier release has scheduled the timer, and its class has since gained a field that Jackson rejects.
+            return timerJson.fromBytes(payload);
+        }
     }
 }

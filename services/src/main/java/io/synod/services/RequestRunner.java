@@ -261,7 +261,7 @@ final class RequestRunner
         {
             failures.add("the exception of " + method.name, ex);
             return new Refusal(Refusal.FAILED, method.name + " threw " + declared.getSimpleName() +
-                ", whose fields cannot be encoded: see a member's log");
+                ", whose fields cannot be encoded: " + causeOf(ex));
         }
     }
 
@@ -283,7 +283,7 @@ final class RequestRunner
         {
             failures.add("the result of " + method.name, ex);
             throw new Refusal(
-                Refusal.FAILED, method.name + " has run, but its result cannot be encoded: see a member's log");
+                Refusal.FAILED, method.name + " has run, but its result cannot be encoded: " + causeOf(ex));
         }
         if (length > ReplicatedStateMachine.Reply.MAX_LENGTH)
         {
@@ -292,6 +292,12 @@ final class RequestRunner
         }
         error = null;
         return length;
+    }
+
+    /** Other messages may differ between members. */
+    private static String causeOf(final Exception failure)
+    {
+        return failure instanceof CodecException ? failure.getMessage() : "see a member's log";
     }
 
     private int writeError(final Refusal refusal, final String message, final long sequence) throws IOException

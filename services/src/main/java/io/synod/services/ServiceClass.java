@@ -7,12 +7,14 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.services.calls.Codec;
 import io.synod.services.calls.Codecs;
 import io.synod.services.json.Schema;
 import io.synod.services.json.StateClass;
@@ -51,6 +53,7 @@ final class ServiceClass
     /** What release 1.0.0 derives from the same classes, without the fields that it refuses. */
     final Schema released;
 
+    private final Codec timerJson;
     private final List<Class<?>> classes;
     private final Map<Schema, Encoding> encodings = new ConcurrentHashMap<>();
 
@@ -64,7 +67,7 @@ final class ServiceClass
         timerType = payloads.length == 0 || payloads[0].hasRawClass(Void.class) ? null : payloads[0];
         if (timerType != null)
         {
-            scan.add(TIMER, scan.scan(timerType, "ServiceCallbacks of " + implementation.getSimpleName()));
+            scan.add(TIMER, scan.scanOrName(timerType, "ServiceCallbacks of " + implementation.getSimpleName()));
         }
         final boolean isManual = ManualState.class.isAssignableFrom(implementation);
         scan.add(Schema.STATE, isManual ? "ManualState" : "fields");
@@ -72,21 +75,24 @@ final class ServiceClass
         final Shapes shapes = AdapterRules.shapesOf(type, implementation);
         state = isManual ? null : scan.scanState(instance, ServiceContext.class, shapes);
         stored = StateTypes.of(instance, ServiceContext.class, timerType, scan, shapes);
-        if (PayloadCodec.isNeeded(stored))
-        {
-            scan.add(PayloadCodec.ELEMENT, "");
-        }
+        timerJson = timerType == null ? null : Codecs.ofClient(shapes).of(timerType, "ServiceCallbacks");
         service.methods.values().forEach(method -> addDetails(method, scan));
         service.warnOfRefusals();
         warnOfRefusal();
-        classes = scan.classes();
+        classes = Stream.concat(scan.classes().stream(), service.mapping.codecs.classes().stream()).distinct().toList();
         scan.add(Schema.FORMAT, "2");
-        final Schema unshaped = scan.schema();
+        final Schema unshaped =
+            PayloadCodec.isNeeded(stored) ? scan.schema().with(PayloadCodec.ELEMENT, "") : scan.schema();
         released = stored.in(unshaped).addTo(unshaped);
         if (stored.refusal == null)
         {
             scan.add(Schema.SHAPES, "");
             service.mapping.codecs.elements().forEach(scan::add);
+            Stream.ofNullable(timerType).forEach(payload -> scan.add(TIMER, TypeScan.nameOf(payload)));
+        }
+        else
+        {
+            unshaped.elements().forEach(scan::add);
         }
         if (!isManual)
         {
@@ -144,22 +150,20 @@ final class ServiceClass
     Encoding encodingOf(final int version, final Schema active, final int ownVersion)
     {
         final String name = "the service " + service.type.getSimpleName();
-        final Schema own = active.has(Schema.SHAPES) ? schema : released;
         if (active.has(Schema.SHAPES) && stored.refusal != null)
         {
             throw new SynodException(Reason.INVALID_CONFIG, "in " + name + ", " + stored.refusal);
         }
-        final List<String> changes = new ArrayList<>(own.changesSince(
-            (active.has(Schema.SHAPES) ? active : active.inRelease100()).without(PayloadCodec.ELEMENT::equals)));
+        final List<String> changes = new ArrayList<>(active.has(Schema.SHAPES) ?
+            schema.changesSince(active.forComparisonWith(schema)) :
+            released.changesSince(active.inRelease100().without(PayloadCodec.ELEMENT::equals)));
         stored.in(active).uninitializedSince(active).forEach(field -> changes.add(
             field + " is new, but its class has no constructor without parameters that could initialize it"));
         // Release 0.3.0 has accepted such components, and its logs must still replay.
-        classes.stream().filter(type -> active.has(Schema.FORMAT) && active.has(type.getSimpleName())).forEach(type ->
+        if (active.has(Schema.FORMAT))
         {
-            final String prefix = type.getSimpleName() + ".";
-            NewComponents.required(type, part -> active.has(prefix + part) || !schema.has(prefix + part))
-                .forEach(part -> changes.add(prefix + part + " is new, but the constructor requires a value"));
-        });
+            changes.addAll(newRequiredComponents(active));
+        }
         if (active.has(Schema.SHAPES))
         {
             new ShapeMapping(service, Codecs.ofMember(service.shapes, active)).codecs.required()
@@ -169,12 +173,11 @@ final class ServiceClass
         {
             throw new SynodException(Reason.INVALID_CONFIG, name + " is incompatible with version " + version +
                 " in the log: " + String.join("; ", changes) + ". Let the code of that version run until a new " +
-                "one is active, with withVersion(...).replacing(...), and keep it as long as 'synod status' says");
+                "one is active, with withVersion(...).replacing(...), and keep it as long as 'synod status' says" +
+                (active.has(Schema.SHAPES) || isReleased() ? "" : ". If you have only added a field whose type " +
+                    "needs release 1.1.0, first activate a new version without that field"));
         }
-        final Schema needed = active.has(Schema.SHAPES) || !isReleased() ? schema :
-            active.has(Schema.FORMAT) ? released : released.inFormat1();
-        final List<String> additions =
-            needed.additionsSince(active).stream().map(Schema::subjectOf).distinct().toList();
+        final List<String> additions = additionsSince(active);
         if (version >= ownVersion && !additions.isEmpty())
         {
             throw new SynodException(Reason.INVALID_CONFIG, name + " adds " + String.join(", ", additions) +
@@ -184,9 +187,41 @@ final class ServiceClass
         return encodingOf(active);
     }
 
+    private List<String> newRequiredComponents(final Schema active)
+    {
+        final List<String> found = new ArrayList<>();
+        for (final Class<?> type : classes)
+        {
+            final String name = type.getSimpleName();
+            final String element = active.has(Codecs.element(name)) ? Codecs.element(name) : name;
+            if (active.has(element))
+            {
+                NewComponents.required(type, part -> active.has(element + "." + part) ||
+                    !schema.has(element + "." + part))
+                    .forEach(part -> found.add(name + "." + part + " is new, but the constructor requires a value"));
+            }
+        }
+        return found;
+    }
+
+    private List<String> additionsSince(final Schema active)
+    {
+        final Schema needed = active.has(Schema.SHAPES) ? schema.forComparisonWith(active) :
+            active.has(Schema.FORMAT) ? released : released.inFormat1();
+        final List<String> additions =
+            needed.additionsSince(active).stream().map(Schema::subjectOf).distinct().toList();
+        if (!additions.isEmpty() || active.has(Schema.SHAPES) || isReleased())
+        {
+            return additions;
+        }
+        final List<String> methods = service.methods.values().stream().filter(method -> method.released == null)
+            .map(method -> method.element).toList();
+        return methods.isEmpty() ? List.of("a type that needs release 1.1.0") : methods;
+    }
+
     Encoding encodingOf(final Schema active)
     {
-        return encodings.computeIfAbsent(active, key -> new Encoding(service, active, timerType,
+        return encodings.computeIfAbsent(active, key -> new Encoding(service, active, timerType, timerJson,
             new PayloadCodec(stored.in(active), active),
             state == null ? null : StateCodec.of(stored.in(active), state, active)));
     }

@@ -143,14 +143,11 @@ final class ServiceInterface
 
     private void scanReleased(final String name, final Class<?> event, final TypeScan scan)
     {
-        try
+        final String description = scan.tryScan(TypeFactory.defaultInstance().constructType(event), "@Emits");
+        if (description != null)
         {
-            scan.add(eventElement(name), scan.scan(TypeFactory.defaultInstance().constructType(event), "@Emits"));
+            scan.add(eventElement(name), description);
             releasedEvents.add(event);
-        }
-        catch (final RuntimeException refused)
-        {
-            // Only a version with shapes can have this event.
         }
     }
 

@@ -124,29 +124,21 @@ final class ServiceMethod
 
     private Released scanReleased(final TypeScan scan)
     {
-        try
-        {
-            final List<Value> values =
-                Stream.of(method.getGenericParameterTypes()).map(type -> scan(type, scan)).toList();
-            final Value returned = scan(method.getGenericReturnType(), scan);
-            if (!values.stream().allMatch(ReleasedMapping::canRead) ||
-                !exceptions.stream().allMatch(ServiceMethod::takesMessage))
-            {
-                return null;
-            }
-            scan.add(element, describe(returned.toString(), values.stream().map(Value::toString).toList()));
-            return new Released(values, returned);
-        }
-        catch (final RuntimeException refused)
+        final List<Value> values = Stream.of(method.getGenericParameterTypes()).map(type -> scan(type, scan)).toList();
+        final Value returned = scan(method.getGenericReturnType(), scan);
+        if (returned.description == null || !exceptions.stream().allMatch(ServiceMethod::takesMessage) ||
+            !values.stream().allMatch(value -> value.description != null && ReleasedMapping.canRead(value)))
         {
             return null;
         }
+        scan.add(element, describe(returned.toString(), values.stream().map(Value::toString).toList()));
+        return new Released(values, returned);
     }
 
     private Value scan(final Type type, final TypeScan scan)
     {
         final Value value = new Value(TYPES.constructType(type), null);
-        return new Value(value.declared, scan.scan(value.type(), path));
+        return new Value(value.declared, scan.tryScan(value.type(), path));
     }
 
     /** Returns its description in a {@link Schema}. */

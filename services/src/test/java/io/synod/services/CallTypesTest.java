@@ -6,21 +6,27 @@ import java.net.URI;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import org.junit.jupiter.api.Test;
+
+import io.synod.SynodException;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -82,6 +88,65 @@ class CallTypesTest
         final NavigableSet<Put> byKey = new TreeSet<>(Comparator.comparing(Put::key));
     }
 
+    static final class Directory
+    {
+        Map<String, Integer> ages = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        final Queue<Integer> next = new PriorityQueue<>(Comparator.reverseOrder());
+        final Map<String, Integer> recent = new LinkedHashMap<>(16, 0.75f, true);
+        final AtomicLong visits = new AtomicLong();
+        Directory parent;
+    }
+
+    record Price(String currency, long cents)
+    {
+        Price
+        {
+            currency = currency.trim();
+            cents *= 100;
+        }
+    }
+
+    /** Its annotations would let Jackson load a class that a request names. */
+    @JsonSerialize
+    static final class Plugin
+    {
+        @JsonTypeInfo(use = JsonTypeInfo.Id.CLASS)
+        public Object settings;
+    }
+
+    @JsonSerialize
+    static final class Handler
+    {
+        public Class<?> type;
+    }
+
+    static final class Contradictory
+    {
+        @JsonValue
+        int first;
+        @JsonValue
+        Level second;
+    }
+
+    enum Level
+    {
+        LOW;
+
+        @JsonValue
+        String label()
+        {
+            throw new UnsupportedOperationException();
+        }
+    }
+
+    static class Animal
+    {
+    }
+
+    static final class Cat extends Animal
+    {
+    }
+
     static final class Links implements Adapter<URI, String>
     {
         @Override
@@ -136,6 +201,12 @@ class CallTypesTest
         }
 
         @Query
+        default RandomValues.Box<Optional<Long>> box(final RandomValues.Box<Optional<Long>> box)
+        {
+            return box;
+        }
+
+        @Query
         default Step step(final Step step)
         {
             return step;
@@ -177,6 +248,40 @@ class CallTypesTest
             return link;
         }
 
+        @Query
+        default Directory directory(final Directory directory)
+        {
+            return directory;
+        }
+
+        @Query
+        default Price price(final Price price)
+        {
+            return price;
+        }
+
+        @Query
+        default void install(final Plugin plugin)
+        {
+        }
+
+        @Query
+        default void handle(final Handler handler)
+        {
+        }
+
+        @Query
+        default Contradictory contradictory(final Contradictory value)
+        {
+            return value;
+        }
+
+        @Query
+        default List<Animal> pets()
+        {
+            return List.of(new Cat());
+        }
+
         @Command
         default void pay(final long amount) throws Overdrawn
         {
@@ -215,6 +320,12 @@ class CallTypesTest
     }
 
     @Test
+    void anOptionalThatIsATypeArgumentIsNeverNull()
+    {
+        assertEquals(Optional.empty(), echo.box(new RandomValues.Box<>(Optional.empty(), 1)).content());
+    }
+
+    @Test
     void aSingletonStaysOneAndAClassNeedsNoConstructor()
     {
         assertSame(Stop.INSTANCE, echo.step(Stop.INSTANCE));
@@ -243,7 +354,7 @@ class CallTypesTest
         assertEquals(new Put("b"), echo.ranking(ranking).byKey.higher(new Put("a")));
         assertEquals(7, echo.ranking(ranking).id);
         assertFails(() -> echo.sorted(new TreeMap<>(Comparator.comparing(String::length))),
-            "of sorted cannot be encoded: a SortedMap<String, Integer> has a comparator");
+            "of sorted cannot be encoded: SortedMap<String, Integer> has a comparator");
     }
 
     @Test
@@ -253,10 +364,60 @@ class CallTypesTest
     }
 
     @Test
+    void aFieldBehavesAsItsInitializerSaysUnlessItHasAnotherOrder()
+    {
+        final Directory sent = new Directory();
+        sent.ages.putAll(Map.of("ann", 1, "Bob", 2));
+        sent.next.addAll(List.of(1, 3, 3));
+        List.of("a", "b").forEach(key -> sent.recent.put(key, 0));
+        sent.visits.set(4);
+        final Directory received = echo.directory(sent);
+        received.next.add(5);
+        assertEquals("2 5 0 [b, a] 4", received.ages.get("BOB") + " " + received.next.peek() + " " +
+            received.recent.get("a") + " " + received.recent.keySet() + " " + received.visits);
+        sent.ages = new TreeMap<>(Map.of("ann", 1, "Bob", 2));
+        assertEquals("{Bob=2, ann=1}", echo.directory(sent).ages.toString());
+    }
+
+    @Test
+    void aConstructorMayNormalizeAValueButNotChangeItAgain()
+    {
+        assertEquals("'result':{'cents':0,'currency':'EUR'}", host.query("{'price':[{'currency':' EUR'}]}"));
+        final String message = assertThrows(SynodException.class, () -> echo.price(new Price("EUR", 1))).getMessage();
+        assertTrue(message.contains("at .cents: the constructor of Price changes it each time it runs"), message);
+    }
+
+    @Test
+    void aRequestCannotNameAClass()
+    {
+        assertEquals("'error':'@malformed','message':'argument 1 of install is not a valid custom Plugin: expected " +
+            "custom Plugin'", host.query("{'install':[{'settings':['java.util.ArrayList',[]]}]}"));
+        assertEquals("", host.query("{'handle':[{}]}"));
+        assertTrue(host.query("{'handle':[{'type':'java.util.ArrayList'}]}").contains("@malformed"));
+    }
+
+    @Test
+    void annotationsThatJacksonRejectsDoNotMatter()
+    {
+        assertEquals("'result':{'first':1,'second':'LOW'}",
+            host.query("{'contradictory':[{'first':1,'second':'LOW'}]}"));
+    }
+
+    @Test
+    void aSubclassOrACycleFailsTheCall()
+    {
+        final String message = assertThrows(SynodException.class, echo::pets).getMessage();
+        assertTrue(message.contains("Cat would arrive as Animal: declare a sealed interface"), message);
+        final Directory cycle = new Directory();
+        cycle.parent = cycle;
+        assertFails(() -> echo.directory(cycle), "Directory has a cycle");
+    }
+
+    @Test
     void anAdapterMustKeepTheValue()
     {
         assertEquals(URI.create("/a"), echo.link(URI.create("/a")));
-        assertFails(() -> echo.link(URI.create("/a?b")), "a URI would arrive changed");
+        assertFails(() -> echo.link(URI.create("/a?b")), "URI would arrive changed");
     }
 
     @Test
@@ -294,15 +455,26 @@ class CallTypesTest
         void take(T value);
     }
 
+    record Tree<T>(Tree<List<T>> left, Tree<Set<T>> right)
+    {
+    }
+
+    interface Endless
+    {
+        @Command
+        void take(Tree<String> tree);
+    }
+
     @Test
     void aRefusalNamesTheMethodTheFieldAndTheNextStep()
     {
         assertFails(() -> Service.client(Nested.class, host.log()),
             "Nested.take, in Inner.worker uses java.lang.Thread, which cannot be replicated: use");
         assertFails(() -> Service.client(Open.class, host.log()), "Open.take uses java.lang.Object");
+        assertFails(() -> Service.client(Endless.class, host.log()), "whose type arguments grow without end: use");
     }
 
-    private static void assertFails(final Runnable call, final String part)
+    static void assertFails(final Runnable call, final String part)
     {
         final String message = assertThrows(IllegalArgumentException.class, call::run).getMessage();
         assertTrue(message.contains(part), message);

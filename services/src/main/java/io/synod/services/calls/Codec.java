@@ -4,16 +4,21 @@ package io.synod.services.calls;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 
 import io.synod.services.json.JsonOutput;
+import io.synod.services.json.JsonText;
+import io.synod.services.json.Mappers;
 import io.synod.services.json.Schema;
 
 /** Writes the values of one declared type as JSON, and reads them. It is thread-safe. */
 public abstract class Codec
 {
+    private static final JsonFactory PARSERS = Mappers.parsersOfResponses();
+
     /** The type, as in a {@link Schema}. */
     public final String description;
 
@@ -58,7 +63,7 @@ public abstract class Codec
         return false;
     }
 
-    final byte[] toBytes(final Object value) throws IOException
+    public final byte[] toBytes(final Object value) throws IOException
     {
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (JsonGenerator out = JsonOutput.generatorOf(bytes))
@@ -66,6 +71,25 @@ public abstract class Codec
             write(value, out);
         }
         return bytes.toByteArray();
+    }
+
+    /** Reads JSON that a member has written. */
+    public final Object fromBytes(final byte[] json) throws IOException
+    {
+        try (JsonParser in = PARSERS.createParser(JsonText.decode(json, 0, json.length)))
+        {
+            in.nextToken();
+            return read(in);
+        }
+    }
+
+    final void requireExactly(final Class<?> type, final Object value) throws CodecException
+    {
+        if (value.getClass() != type)
+        {
+            throw new CodecException(value.getClass().getName() + " would arrive as " + description +
+                ": declare a sealed interface for them");
+        }
     }
 
     final void require(final boolean isValid) throws CodecException

@@ -6,6 +6,7 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,8 +35,7 @@ import io.synod.services.types.Shapes;
 
 /**
  * Creates the codecs of one version of a service, by the {@link Shape} of each class, and describes the types for the
- * {@link Schema}. Its methods throw {@link IllegalArgumentException} if types cannot be told apart. It is not
- * thread-safe.
+ * {@link Schema}. It is not thread-safe.
  */
 public final class Codecs
 {
@@ -49,6 +49,7 @@ public final class Codecs
     private final SortedMap<String, String> elements = new TreeMap<>();
     private final Map<String, Class<?>> classes = new HashMap<>();
     private final Map<String, Codec> named = new HashMap<>();
+    private final Set<Class<?>> endless = new HashSet<>();
     private final List<String> refusals = new ArrayList<>();
     private final List<String> required = new ArrayList<>();
     private boolean hasSortedTypes;
@@ -173,7 +174,7 @@ public final class Codecs
             return exact;
         }
         final CustomCodec custom = new CustomCodec(
-            "custom " + field.getType().getSimpleName(), shapes, CustomJson.ofField(owner, name, null), active != null);
+            "custom " + field.getType().getSimpleName(), shapes, CustomJson.inCalls(owner, name), active != null);
         custom.fallBackOn(exact);
         return custom;
     }
@@ -199,7 +200,7 @@ public final class Codecs
         return nulls.mark() == Nulls.Mark.NULLABLE && !codec.acceptsNull() ? new NullableCodec(codec, false) : codec;
     }
 
-    private Codec refuse(final Class<?> type, final String why, final String path)
+    Codec refuse(final Class<?> type, final String why, final String path)
     {
         refusals.add(path + " uses " + type.getName() + why);
         return new Refused(type, "the service uses " + type.getSimpleName() + ", which cannot be sent: see the " +
@@ -211,17 +212,32 @@ public final class Codecs
     {
         final Class<?> raw = type.getRawClass();
         final Shape shape = shapes.of(raw);
-        final boolean isCustom = !Shapes.isOfJdk(raw) && !raw.isEnum() && !raw.isArray() && !shapes.isAdapted(raw) &&
-            !raw.isInterface() && CustomJson.isWritten(raw);
-        return isCustom ? custom(type, shape, path) : plain(type, shape, nulls, initial, path);
+        try
+        {
+            return isCustom(raw) ? custom(type, shape, path) : plain(type, shape, nulls, initial, path);
+        }
+        catch (final BadName ex)
+        {
+            return refuse(raw, ex.getMessage(), path);
+        }
+        catch (final RuntimeException | LinkageError ex)
+        {
+            return refuse(raw, ", which Synod cannot inspect (" + ex + "): name an Adapter for it in @Adapters", path);
+        }
+    }
+
+    private boolean isCustom(final Class<?> type)
+    {
+        return !Shapes.isOfJdk(type) && !type.isEnum() && !type.isArray() && !shapes.isAdapted(type) &&
+            !type.isInterface() && CustomJson.isWritten(type);
     }
 
     private Codec custom(final JavaType type, final Shape shape, final String path)
     {
-        final String name = "custom " + nameOf(type, path);
+        final String name = "custom " + nameOf(type);
         if (!named.containsKey(name))
         {
-            final CustomCodec codec = new CustomCodec(name, shapes, CustomJson.ofClass(type, null), active != null);
+            final CustomCodec codec = new CustomCodec(name, shapes, CustomJson.inCalls(type, null), active != null);
             named.put(name, codec);
             codec.fallBackOn(unlessRefused(() -> plain(type, shape, Nulls.UNKNOWN, null, path)));
         }
@@ -242,7 +258,7 @@ public final class Codecs
             case COLLECTION -> collection(type, nulls, initial, path);
             case RULE -> ruled(type, shape.rule(), initial, path);
             case ENUM, SEALED, SINGLETON, TRANSPARENT -> named(type, shape, path);
-            case ATOMIC -> refuse(raw, ", which only the state can have: send its value", path);
+            case ATOMIC -> new AtomicCodec(raw);
             case REFUSED -> refuse(raw, shape.refusal(), path);
         };
     }
@@ -291,7 +307,7 @@ public final class Codecs
         {
             return uncreatable(type, path);
         }
-        final String name = nameOf(type, path);
+        final String name = nameOf(type);
         final String key = name + " as " + created.getName();
         if (!named.containsKey(key))
         {
@@ -304,20 +320,19 @@ public final class Codecs
         return named.get(key);
     }
 
-    private String nameOf(final JavaType type, final String path)
+    private String nameOf(final JavaType type)
     {
         final Class<?> raw = type.getRawClass();
         final Class<?> other = classes.putIfAbsent(raw.getSimpleName(), raw);
         final String name = TypeScan.nameOf(type);
         if (other != null && other != raw)
         {
-            throw new IllegalArgumentException(path + " uses " + raw.getName() + ", and " + other.getName() +
-                " has the same simple name: rename one of them");
+            throw new BadName(", and " + other.getName() + " has the same simple name: rename one of them");
         }
-        if (name.length() > MAX_NAME_LENGTH)
+        if (name.length() > MAX_NAME_LENGTH || endless.contains(raw))
         {
-            throw new IllegalArgumentException(path.split(",", 2)[0] + " uses " + raw.getName() +
-                ", whose type arguments grow without end: use a class without type parameters");
+            endless.add(raw);
+            throw new BadName(", whose type arguments grow without end: use a class without type parameters");
         }
         return name;
     }
@@ -325,7 +340,7 @@ public final class Codecs
     private Codec named(final JavaType declared, final Shape shape, final String path)
     {
         final JavaType type = SealedTypes.subtype(declared, declared.getRawClass());
-        final String name = nameOf(type, path);
+        final String name = nameOf(type);
         if (named.containsKey(name))
         {
             return named.get(name);
@@ -350,11 +365,22 @@ public final class Codecs
         }
         else
         {
-            final ObjectCodec codec = new ObjectCodec(name, shape, active == null);
+            final ObjectCodec codec = new ObjectCodec(name, shapes, shape, active == null);
             named.put(name, codec);
             add(name, "object");
             codec.addFields(type, this, path.split(",", 2)[0]);
         }
         return named.get(name);
+    }
+
+    /** A type has no name that tells it from all others. The message follows the name of its class. */
+    private static final class BadName extends RuntimeException
+    {
+        private static final long serialVersionUID = 1;
+
+        BadName(final String why)
+        {
+            super(why);
+        }
     }
 }

@@ -22,6 +22,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -32,6 +33,7 @@ import com.fasterxml.jackson.databind.JavaType;
 import io.synod.services.json.CanonicalOrder;
 import io.synod.services.json.CollectionKind;
 import io.synod.services.json.Scalars;
+import io.synod.services.state.Internals;
 import io.synod.services.types.Instances;
 import io.synod.services.types.IterationOrder;
 import io.synod.services.types.Shapes;
@@ -39,6 +41,7 @@ import io.synod.services.types.Shapes;
 /**
  * A collection is an array. A map is an object, or an array of pairs if its keys cannot be names. The receiver gets
  * what the declared type promises: the order of iteration, the order of a queue, and the comparator of a sorted type.
+ * A plain set, map or queue also gets the comparator of its field's initializer, if its items are in that order.
  * <p>
  * A sorted value usually has the comparator of its field's initializer, or else none. Any other is named before the
  * contents, in the brackets that those do not use: <code>{"reversed":[2,1]}</code>, <code>["reversed",{"2":0}]</code>.
@@ -63,6 +66,8 @@ final class CollectionCodec extends Codec
     private final boolean isOfJdk;
     /** Null for the natural order. */
     private final Comparator<?> usualOrder;
+    private final Object initial;
+    private final boolean startsSorted;
 
     /** {@code type} is the class to create, unless it is an interface of the JDK. {@code initial} may be null. */
     CollectionCodec(
@@ -84,7 +89,10 @@ final class CollectionCodec extends Codec
         isOfJdk = Shapes.isOfJdk(type);
         isSorted = isOfJdk && (SortedSet.class.isAssignableFrom(type) || SortedMap.class.isAssignableFrom(type) ||
             type == PriorityQueue.class);
-        usualOrder = isSorted ? CollectionKind.comparatorOf(initial) : null;
+        this.initial = initial;
+        startsSorted = isOfJdk && !isSorted &&
+            (initial instanceof SortedSet || initial instanceof SortedMap || initial instanceof PriorityQueue);
+        usualOrder = CollectionKind.comparatorOf(initial);
     }
 
     @Override
@@ -94,6 +102,11 @@ final class CollectionCodec extends Codec
         if (!isOfJdk)
         {
             Sameness.require(shapes, value, build(null, keys == null ? (Collection<?>)value : pairsOf(value)));
+        }
+        else if (type == LinkedHashMap.class && Internals.isInAccessOrder(value) && !Internals.isInAccessOrder(initial))
+        {
+            throw new CodecException(description + " would lose its access order: declare it as a Map, or create it " +
+                "in a field's initializer");
         }
         if (order == null)
         {
@@ -129,7 +142,7 @@ final class CollectionCodec extends Codec
             return null;
         }
         return ORDERS.keySet().stream().filter(name -> ORDERS.get(name).equals(actual)).findFirst().orElseThrow(() ->
-            new CodecException("a " + description + " has a comparator that cannot be sent: declare it as a List, " +
+            new CodecException(description + " has a comparator that cannot be sent: declare it as a List, " +
                 "Set or Map, which keep their order, or create it with that comparator in a field's initializer"));
     }
 
@@ -223,7 +236,7 @@ final class CollectionCodec extends Codec
     {
         try
         {
-            final Object built = create(order);
+            final Object built = create(order, isSorted || (startsSorted && isInUsualOrder(contents)));
             if (keys == null)
             {
                 contents.forEach(((Collection<Object>)built)::add);
@@ -239,16 +252,39 @@ final class CollectionCodec extends Codec
         }
         catch (final RuntimeException ex)
         {
-            throw CodecException.thrownBy("a " + description + " rejects its items", ex);
+            throw CodecException.thrownBy(description + " rejects its items", ex);
         }
     }
 
-    private Object create(final Comparator order)
+    private boolean isInUsualOrder(final Collection<?> contents)
     {
-        if (isSorted)
+        final Comparator order = usualOrder == null ? Comparator.naturalOrder() : usualOrder;
+        final List<?> items = contents.stream().map(item -> keys == null ? item : ((Map.Entry)item).getKey()).toList();
+        final int limit = Queue.class.isAssignableFrom(type) ? 1 : 0;
+        try
+        {
+            return (items.isEmpty() || order.compare(items.get(0), items.get(0)) == 0) &&
+                IntStream.range(1, items.size()).allMatch(i -> order.compare(items.get(i - 1), items.get(i)) < limit);
+        }
+        catch (final RuntimeException incomparable)
+        {
+            return false;
+        }
+    }
+
+    private Object create(final Comparator order, final boolean sorts)
+    {
+        if (sorts)
         {
             return keys != null ? new TreeMap<>(order) :
-                type == PriorityQueue.class ? new PriorityQueue<>(order) : new TreeSet<>(order);
+                Queue.class.isAssignableFrom(type) ? new PriorityQueue<>(order) : new TreeSet<>(order);
+        }
+        if (initial != null && initial.getClass() == LinkedHashMap.class)
+        {
+            // It may be in access order.
+            final Map<?, ?> map = (Map<?, ?>)((LinkedHashMap<?, ?>)initial).clone();
+            map.clear();
+            return map;
         }
         if (type == EnumMap.class || type == EnumSet.class)
         {

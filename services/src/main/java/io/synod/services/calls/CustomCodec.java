@@ -4,6 +4,7 @@ package io.synod.services.calls;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
@@ -76,8 +77,25 @@ final class CustomCodec extends Codec
         {
             throw CodecException.thrownBy("the custom encoding of " + description + " fails", ex);
         }
-        Sameness.require(shapes, value, decode(custom));
+        final Object decoded = decode(custom);
+        if (!hasSameActiveFields(value, decoded))
+        {
+            Sameness.require(shapes, value, decoded);
+        }
         return custom;
+    }
+
+    /** A field that only newer code has must not decide on the form, or members would disagree. */
+    private boolean hasSameActiveFields(final Object value, final Object decoded)
+    {
+        try
+        {
+            return exact != null && Arrays.equals(exact.toBytes(value), exact.toBytes(decoded));
+        }
+        catch (final IOException onlyCustom)
+        {
+            return false;
+        }
     }
 
     /** Jackson's messages differ between its versions, so they must not reach a response. */
@@ -93,7 +111,7 @@ final class CustomCodec extends Codec
         {
             CodecException.rethrowErrors(ex);
             throw ex.getCause() instanceof ValueInstantiationException rejected && rejected.getCause() != null ?
-                CodecException.thrownBy("a " + description + " cannot be created", rejected.getCause()) : mismatch();
+                CodecException.thrownBy(description + " cannot be created", rejected.getCause()) : mismatch();
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
@@ -91,12 +92,26 @@ final class JsonNames
     {
         final Map<Object, JsonNode> labels = new HashMap<>();
         final List<Object> constants = List.of((Object[])type.getEnumConstants());
-        constants.forEach(constant -> labels.put(constant, JACKSON.valueToTree(constant)));
-        if (labels.values().stream().filter(label -> label.isValueNode() && !label.isNull()).map(JsonNode::asText)
-            .distinct().count() < constants.size())
+        constants.forEach(constant -> labels.put(constant, labelOf(constant)));
+        if (labels.values().stream().filter(Objects::nonNull).map(JsonNode::asText).distinct().count() < labels.size())
         {
             constants.forEach(constant -> labels.put(constant, TextNode.valueOf(((Enum<?>)constant).name())));
         }
         return labels;
+    }
+
+    /** Returns null if annotations make a constant anything but a string, a number or a boolean. */
+    private static JsonNode labelOf(final Object constant)
+    {
+        try
+        {
+            final JsonNode label = JACKSON.valueToTree(constant);
+            return label.isTextual() || label.isBoolean() || (label.isNumber() && Double.isFinite(label.asDouble())) ?
+                label : null;
+        }
+        catch (final RuntimeException failingAnnotations)
+        {
+            return null;
+        }
     }
 }

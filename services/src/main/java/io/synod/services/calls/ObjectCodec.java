@@ -18,11 +18,13 @@ import java.util.Set;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.io.SerializedString;
 import com.fasterxml.jackson.databind.JavaType;
 
 import io.synod.services.types.Instances;
 import io.synod.services.types.Shape;
+import io.synod.services.types.Shapes;
 
 /** A record or a class, as an object with every field of the active version. A singleton has no fields. */
 final class ObjectCodec extends Codec
@@ -38,6 +40,7 @@ final class ObjectCodec extends Codec
     {
     }
 
+    private final Shapes shapes;
     private final Shape shape;
     private final boolean isOfClient;
     private final KotlinClass kotlin;
@@ -50,11 +53,12 @@ final class ObjectCodec extends Codec
     private final Map<Field, String> unsendable = new LinkedHashMap<>();
     /** As the constructor without parameters leaves it; null if there is none. */
     private final Object prototype;
-    private boolean skipsUnknownFields;
+    private boolean isReshaped;
 
-    ObjectCodec(final String name, final Shape shape, final boolean isOfClient)
+    ObjectCodec(final String name, final Shapes shapes, final Shape shape, final boolean isOfClient)
     {
         super(name);
+        this.shapes = shapes;
         this.shape = shape;
         this.isOfClient = isOfClient;
         kotlin = new KotlinClass(shape.type());
@@ -75,14 +79,16 @@ final class ObjectCodec extends Codec
             final Field field = shape.fields().get(i);
             final String name = names.of(field);
             final String where = shape.type().getSimpleName() + "." + field.getName();
-            if (!used.add(name))
-            {
-                throw new IllegalArgumentException(where + ", in " + path + ", hides a field of a superclass, or " +
-                    "has the JSON name of another field: rename one of them");
-            }
             final Nulls nulls = new KotlinClass(field.getDeclaringClass()).ofProperty(field.getName());
-            final Codec codec =
-                codecs.ofField(type, field, name, nulls, valueOf(field, prototype), path + ", in " + where);
+            final Codec codec = used.add(name) ?
+                codecs.ofField(type, field, name, nulls, valueOf(field, prototype), path + ", in " + where) :
+                codecs.refuse(shape.type(), ", which has two fields named " + name + ", in Java or in JSON: rename " +
+                    "one of them", path);
+            if (codec.absent() instanceof Optional)
+            {
+                // The field may be declared with a type parameter.
+                absent[i] = Optional.empty();
+            }
             final Part part = new Part(new SerializedString(name), i, field, codec,
                 nulls.mark() == Nulls.Mark.NOT_NULL && absent[i] == null, creator.initializes(i));
             if (codec instanceof Refused refused)
@@ -101,11 +107,15 @@ final class ObjectCodec extends Codec
         }
         names.derived.stream().filter(name -> !used.contains(name) && codecs.add(description + "." + name, "derived"))
             .forEach(skipped::add);
-        skipsUnknownFields = isOfClient && !names.isReshaped;
-        if (!isOfClient)
-        {
-            parts.sort(Comparator.comparing(part -> part.name.getValue()));
-        }
+        isReshaped = names.isReshaped;
+        // Idempotency keys compare requests as text, so a client keeps Jackson's order: a superclass comes first.
+        parts.sort(isOfClient ? Comparator.comparingInt(part -> depthOf(part.field.getDeclaringClass())) :
+            Comparator.comparing(part -> part.name.getValue()));
+    }
+
+    private static int depthOf(final Class<?> type)
+    {
+        return type == null ? 0 : 1 + depthOf(type.getSuperclass());
     }
 
     private static Object valueOf(final Field field, final Object owner)
@@ -123,14 +133,17 @@ final class ObjectCodec extends Codec
     @Override
     void writeValue(final Object value, final JsonGenerator out) throws IOException
     {
-        if (value.getClass() != shape.type())
+        requireExactly(shape.type(), value);
+        try
         {
-            throw new CodecException("a " + value.getClass().getName() + " would arrive as a " + description +
-                ": declare a sealed interface for them");
+            out.writeStartObject();
+            writeFields(value, out);
+            out.writeEndObject();
         }
-        out.writeStartObject();
-        writeFields(value, out);
-        out.writeEndObject();
+        catch (final StreamConstraintsException ex)
+        {
+            throw new CodecException(description + " has a cycle, or is nested too deeply: send ids instead");
+        }
     }
 
     private void writeFields(final Object value, final JsonGenerator out) throws IOException
@@ -146,7 +159,8 @@ final class ObjectCodec extends Codec
         {
             final Object content = valueOf(part.field, value);
             // So a newer client works with an older version, until it uses a new field.
-            if (isOfClient && !part.isInitialized && (content == null || content.equals(absent[part.index])))
+            if (isOfClient && !part.isInitialized &&
+                (content == null || (part.field.getType() != Object.class && content.equals(absent[part.index]))))
             {
                 continue;
             }
@@ -171,6 +185,7 @@ final class ObjectCodec extends Codec
         }
         final Object[] values = absent.clone();
         final boolean[] isSent = new boolean[values.length];
+        String unknown = null;
         for (String name = in.nextFieldName(); name != null; name = in.nextFieldName())
         {
             final Part part = byName.get(name);
@@ -180,14 +195,20 @@ final class ObjectCodec extends Codec
                 values[part.index] = read(part, in);
                 isSent[part.index] = true;
             }
-            else if (skipsUnknownFields || skipped.contains(name))
+            else if (isOfClient || skipped.contains(name))
             {
+                unknown = skipped.contains(name) ? unknown : name;
                 in.skipChildren();
             }
             else
             {
                 throw CodecException.inactive(description, name);
             }
+        }
+        if (unknown != null && isReshaped && parts.stream().anyMatch(part -> !isSent[part.index]))
+        {
+            // It is not the field of a newer version, but another name that the released mapping has used.
+            throw CodecException.inactive(description, unknown);
         }
         return shape.instance() != null ? shape.instance() : create(values, isSent);
     }
@@ -215,12 +236,33 @@ final class ObjectCodec extends Codec
         }
         try
         {
-            return creator.create(values, isSent);
+            final Object created = creator.create(values, isSent);
+            if (shape.type().isRecord())
+            {
+                requireStable(created, values);
+            }
+            return created;
         }
         catch (final ReflectiveOperationException ex)
         {
-            throw CodecException.thrownBy("a " + description + " cannot be created",
+            throw CodecException.thrownBy(description + " cannot be created",
                 Objects.requireNonNullElse(ex.getCause(), ex));
+        }
+    }
+
+    /** The sender has run the constructor already. It may normalize a value, but must keep a normalized one. */
+    private void requireStable(final Object record, final Object[] sent)
+        throws CodecException, ReflectiveOperationException
+    {
+        for (final Part part : parts)
+        {
+            final Object kept = valueOf(part.field, record);
+            if (!Objects.deepEquals(kept, sent[part.index]) && !Sameness.holds(shapes, kept, valueOf(part.field,
+                shape.create(shape.fields().stream().map(field -> valueOf(field, record)).toArray()))))
+            {
+                throw new CodecException("the constructor of " + description + " changes it each time it runs: " +
+                    "move that to a static method").at("." + part.name);
+            }
         }
     }
 }

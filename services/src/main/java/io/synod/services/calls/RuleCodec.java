@@ -2,9 +2,13 @@
 package io.synod.services.calls;
 
 import java.io.IOException;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
@@ -46,12 +50,20 @@ final class RuleCodec extends Codec
         }
         catch (final RuntimeException ex)
         {
-            throw CodecException.thrownBy("a " + description + " cannot be taken apart", ex);
+            throw CodecException.thrownBy(description + " cannot be taken apart", ex);
         }
-        Sameness.require(shapes, value, join(split));
+        final Object joined = join(split);
+        if (!isOtherImplementation(value, joined))
+        {
+            Sameness.require(shapes, value, joined);
+        }
         if (parts.size() == 1)
         {
-            parts.get(0).write(Objects.requireNonNull(split.get(0), "an adapter must not store null"), out);
+            if (split.get(0) == null || split.get(0).equals(Optional.empty()))
+            {
+                throw new CodecException(description + " would arrive as null: let its adapter store a value");
+            }
+            parts.get(0).writeValue(split.get(0), out);
             return;
         }
         out.writeStartArray();
@@ -60,6 +72,13 @@ final class RuleCodec extends Codec
             parts.get(i).write(split.get(i), out);
         }
         out.writeEndArray();
+    }
+
+    /** An abstract type, such as protobuf's byte string, may choose the class of a value. */
+    private boolean isOtherImplementation(final Object value, final Object joined)
+    {
+        return Modifier.isAbstract(type.getModifiers()) && value.getClass() != joined.getClass() &&
+            !(value instanceof Collection || value instanceof Map) && value.equals(joined);
     }
 
     @Override
@@ -91,7 +110,7 @@ final class RuleCodec extends Codec
         }
         catch (final RuntimeException ex)
         {
-            throw CodecException.thrownBy("a " + description + " cannot be created", ex);
+            throw CodecException.thrownBy(description + " cannot be created", ex);
         }
     }
 }

@@ -1,16 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.services.calls;
 
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -27,11 +30,35 @@ import io.synod.services.types.Shapes;
  */
 final class Sameness
 {
-    /** The settings of the libraries' collections. */
-    private static final List<String> SETTINGS = List.of("comparator", "defaultReturnValue", "missingValue");
+    /** The fields in which the libraries' collections keep a setting other than a comparator. */
+    private static final Set<String> SETTINGS = Set.of("defRetValue", "missingValue", "nullValue", "accessOrder");
+
+    /** A full stack would stop the member. */
+    private static final int MAX_DEPTH = 200;
+    private static final ClassValue<Members> MEMBERS = new ClassValue<>()
+    {
+        @Override
+        protected Members computeValue(final Class<?> type)
+        {
+            final List<Method> all = List.of(type.getMethods());
+            return new Members(
+                all.stream().anyMatch(method -> method.getName().equals("equals") &&
+                    !Modifier.isAbstract(method.getModifiers()) && method.getDeclaringClass() != Object.class),
+                all.stream().filter(method -> method.getParameterCount() == 0 &&
+                    !Modifier.isStatic(method.getModifiers()) && !Comparator.class.isAssignableFrom(type) &&
+                    Comparator.class.isAssignableFrom(method.getReturnType())).map(Method::getName).distinct().toList(),
+                Internals.stateFieldsOf(type).filter(field -> SETTINGS.contains(field.getName())).toList());
+        }
+    };
+
+    /** {@code comparators} are the names of public methods. */
+    private record Members(boolean definesEquals, List<String> comparators, List<Field> settings)
+    {
+    }
 
     private final Map<Object, Object> visited = new IdentityHashMap<>();
     private final Shapes shapes;
+    private int depth;
 
     private Sameness(final Shapes shapes)
     {
@@ -47,12 +74,19 @@ final class Sameness
     {
         if (!holds(shapes, sent, received))
         {
-            throw new CodecException("a " + sent.getClass().getSimpleName() + " would arrive changed: a call keeps " +
+            throw new CodecException(sent.getClass().getSimpleName() + " would arrive changed: a call keeps " +
                 "neither a subclass nor the settings of a library's class, and an encoding must keep every field");
         }
     }
 
     private boolean same(final Object sent, final Object received)
+    {
+        final boolean isSame = ++depth <= MAX_DEPTH && compare(sent, received);
+        depth--;
+        return isSame;
+    }
+
+    private boolean compare(final Object sent, final Object received)
     {
         if (sent == received || (sent != null && received != null && visited.put(sent, received) == received))
         {
@@ -72,20 +106,15 @@ final class Sameness
         {
             return received instanceof Object[] others && same(Arrays.asList(items), Arrays.asList(others));
         }
-        if (type.isArray() || (definesEquals(type) && !(sent instanceof Optional) &&
+        if (type.isArray() || (MEMBERS.get(type).definesEquals && !(sent instanceof Optional) &&
             (Shapes.isOfJdk(type) || shapes.of(type).kind() != Shape.Kind.TRANSPARENT)))
         {
             return Objects.deepEquals(sent, received) && sameSettings(sent, received);
         }
         final Rule rule = shapes.isAdapted(type) ? null : shapes.of(type).rule();
         return rule != null && type == received.getClass() ?
-            same(rule.split(sent), rule.split(received)) : !(sent instanceof Enum) && sameFields(sent, received);
-    }
-
-    private static boolean definesEquals(final Class<?> type)
-    {
-        return Stream.of(type.getMethods()).anyMatch(method -> method.getName().equals("equals") &&
-            !Modifier.isAbstract(method.getModifiers()) && method.getDeclaringClass() != Object.class);
+            same(rule.split(sent), rule.split(received)) && sameSettings(sent, received) :
+            !(sent instanceof Enum) && sameFields(sent, received);
     }
 
     private boolean sameItems(final Object sent, final Object received)
@@ -112,12 +141,13 @@ final class Sameness
 
     private boolean sameSettings(final Object sent, final Object received)
     {
-        return Stream.of(sent.getClass().getMethods())
-            .filter(method -> SETTINGS.contains(method.getName()) && method.getParameterCount() == 0)
-            .allMatch(method -> same(settingOf(method.getName(), sent), settingOf(method.getName(), received)));
+        final Members members = MEMBERS.get(sent.getClass());
+        return members.comparators.stream().allMatch(name -> same(orderOf(name, sent), orderOf(name, received))) &&
+            members.settings.stream().filter(field -> field.getDeclaringClass().isInstance(received))
+                .map(Internals::reader).allMatch(reader -> same(reader.apply(sent), reader.apply(received)));
     }
 
-    private static Object settingOf(final String name, final Object owner)
+    private static Object orderOf(final String name, final Object owner)
     {
         try
         {

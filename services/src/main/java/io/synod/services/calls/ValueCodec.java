@@ -83,6 +83,8 @@ final class ValueCodec extends Codec
     Object parse(final String text) throws CodecException
     {
         require(kind != Kind.CHARACTER || text.length() == 1);
+        // Which other characters are digits depends on the JDK.
+        require(kind == Kind.STRING || kind == Kind.CHARACTER || isAscii(text));
         require(kind != Kind.UUID || ID.matcher(text).matches());
         try
         {
@@ -107,6 +109,18 @@ final class ValueCodec extends Codec
         {
             throw mismatch();
         }
+    }
+
+    private static boolean isAscii(final String text)
+    {
+        for (int i = 0; i < text.length(); i++)
+        {
+            if (text.charAt(i) > Byte.MAX_VALUE)
+            {
+                return false;
+            }
+        }
+        return true;
     }
 
     private BigDecimal limited(final BigDecimal value) throws CodecException

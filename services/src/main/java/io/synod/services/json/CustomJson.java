@@ -30,27 +30,40 @@ public final class CustomJson
     /** The name of a field of the type; null for the type itself. */
     private final String field;
 
-    private CustomJson(final JavaType type, final String field, final Schema schema)
+    private CustomJson(final JavaType type, final String field, final ObjectMapper mapper)
     {
         this.type = type;
         this.field = field;
-        mapper = Mappers.forCustomValues(schema);
+        this.mapper = mapper;
     }
 
     public static CustomJson ofClass(final JavaType type, final Schema schema)
     {
-        return new CustomJson(type, null, schema);
+        return new CustomJson(type, null, Mappers.forCustomValues(schema));
     }
 
     public static CustomJson ofField(final JavaType owner, final String name, final Schema schema)
     {
-        return new CustomJson(owner, name, schema);
+        return new CustomJson(owner, name, Mappers.forCustomValues(schema));
     }
 
-    /** Whether annotations say how to write a class. */
+    /** Reads what clients send, so it loads no class by its name. {@code field} is null for the type itself. */
+    public static CustomJson inCalls(final JavaType type, final String field)
+    {
+        return new CustomJson(type, field, ClassNames.reject(Mappers.forCustomValues(null)));
+    }
+
+    /** Whether annotations say how to write a class, and do not contradict each other. */
     public static boolean isWritten(final Class<?> type)
     {
-        return TypeScan.isCustom(type);
+        try
+        {
+            return TypeScan.isCustom(type);
+        }
+        catch (final IllegalArgumentException contradiction)
+        {
+            return false;
+        }
     }
 
     /** Whether annotations say how to read a class. */

@@ -99,6 +99,12 @@ public final class Mappers
         return create(Use.RESPONSE, schema, null);
     }
 
+    /** Its parsers have none of the limits for requests. */
+    public static JsonFactory parsersOfResponses()
+    {
+        return factory(Use.RESPONSE);
+    }
+
     public static ObjectMapper forState(final Schema schema, final StateClass state)
     {
         return create(Use.STATE, schema, state);

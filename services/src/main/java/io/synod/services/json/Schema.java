@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -40,6 +41,9 @@ public record Schema(SortedMap<String, String> elements)
     static final String ENUM = "enum";
     static final String SEALED = "sealed interface";
     static final String CUSTOM = "custom encoding";
+
+    /** A method, an event, a type or a part of a type in format 1, or a detail of one. */
+    private static final Pattern OF_JACKSON = Pattern.compile("([^@#]|@event |@state\\.).*|#\\S*(\\.|\\(\\))\\S*");
 
     /** Copies the elements. */
     public Schema
@@ -78,6 +82,15 @@ public record Schema(SortedMap<String, String> elements)
     {
         return without(element -> element.equals(DEFAULT_LIMIT) || element.equals(SHAPES) ||
             element.startsWith(SINCE_FORMAT_2 + "sent "));
+    }
+
+    /**
+     * Omits the elements that describe Jackson's view of the types, unless another schema has them too. Versions with
+     * {@link #SHAPES} do not depend on that view, which an annotation or the type of a new field can change.
+     */
+    public Schema forComparisonWith(final Schema other)
+    {
+        return without(element -> !other.has(element) && OF_JACKSON.matcher(element).matches());
     }
 
     public Schema without(final Predicate<String> isOmitted)

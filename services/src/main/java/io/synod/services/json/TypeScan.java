@@ -260,6 +260,22 @@ public final class TypeScan
         {
             return scan(type, where);
         }
+        final String description = scanOrName(type, where);
+        isLenient = true;
+        return description;
+    }
+
+    /** Describes a type that release 1.0.0 refuses by its name, for shapes to decide. */
+    public String scanOrName(final JavaType type, final String where)
+    {
+        final String description = tryScan(type, where);
+        isReleased &= description != null;
+        return description != null ? description : nameOf(type);
+    }
+
+    /** Returns null, and leaves no trace, if release 1.0.0 refuses the type. */
+    public String tryScan(final JavaType type, final String where)
+    {
         final Set<String> elementsBefore = Set.copyOf(elements.keySet());
         final Set<String> namedBefore = Set.copyOf(named.keySet());
         final Set<String> scannedBefore = Set.copyOf(scanned);
@@ -273,9 +289,7 @@ public final class TypeScan
             elements.keySet().retainAll(elementsBefore);
             named.keySet().retainAll(namedBefore);
             scanned.retainAll(scannedBefore);
-            isLenient = true;
-            isReleased = false;
-            return nameOf(type);
+            return null;
         }
         finally
         {

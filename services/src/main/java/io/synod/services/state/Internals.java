@@ -40,6 +40,11 @@ public final class Internals
         return Shapes.isOfJdk(type);
     }
 
+    public static boolean isInAccessOrder(final Object value)
+    {
+        return value instanceof LinkedHashMap && (Boolean)ACCESS_ORDER.apply(value);
+    }
+
     /** The fields of a class and of its superclasses. */
     static Stream<Field> fieldsOf(final Class<?> type)
     {

@@ -19,12 +19,12 @@ import io.synod.services.json.CollectionKind;
 import io.synod.services.json.Schema;
 
 /**
- * Stores the payloads of timers as object graphs, so that Jackson's annotations cannot hide or change a field. Payloads
- * without such annotations stay JSON, unless that would {@linkplain #writeUnlessJson change them}.
+ * Stores the payloads of timers as object graphs. In a version of release 1.0.0, payloads without Jackson's annotations
+ * stay JSON, unless that would {@linkplain #writeUnlessJson change them}.
  */
 public final class PayloadCodec
 {
-    /** A version's schema has this element if the version writes its payloads with this codec. */
+    /** A version of release 1.0.0 has this element if it writes all payloads with this codec. */
     public static final String ELEMENT = Schema.SINCE_FORMAT_2 + "timer annotations in the payloads of timers";
 
     /** No JSON starts with this byte, so pending timers need no conversion at an activation. */
@@ -90,6 +90,12 @@ public final class PayloadCodec
             }
             return null;
         }
+    }
+
+    /** Whether a payload has neither a comparator nor a subclass, so that JSON gives an equal one. */
+    public boolean survivesAsJson(final Object payload)
+    {
+        return Values.isLeaf(payload) || lossOf(payload) != Loss.MEANING;
     }
 
     private Loss lossOf(final Object payload)
