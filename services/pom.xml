@@ -17,6 +17,8 @@
         <synod.publicSources>io/synod/services/*.java</synod.publicSources>
         <synod.links>${synod.linkApi},${synod.linkCore},${synod.linkNode}</synod.links>
         <kotlin.version>2.4.21</kotlin.version>
+        <!-- The daemon would outlive the build. -->
+        <kotlin.compiler.daemon>false</kotlin.compiler.daemon>
     </properties>
 
     <dependencies>
@@ -55,6 +57,13 @@
             <!-- Tests put the classes of this and the following libraries into states and calls. -->
             <groupId>org.jetbrains.kotlin</groupId>
             <artifactId>kotlin-stdlib</artifactId>
+            <version>${kotlin.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <!-- Compiles the manual's Kotlin. -->
+            <groupId>org.jetbrains.kotlin</groupId>
+            <artifactId>kotlin-compiler-embeddable</artifactId>
             <version>${kotlin.version}</version>
             <scope>test</scope>
         </dependency>
@@ -120,6 +129,10 @@
                         <configuration>
                             <!-- Only the sources that a test compiles itself use Lombok. -->
                             <proc>none</proc>
+                            <compilerArgs combine.children="append">
+                                <!-- Eclipse Collections lacks the classes of its own annotations. -->
+                                <arg>-Xlint:-classfile</arg>
+                            </compilerArgs>
                         </configuration>
                     </execution>
                 </executions>

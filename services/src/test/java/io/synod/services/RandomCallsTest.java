@@ -30,6 +30,7 @@ import io.synod.services.calls.Codecs;
 import io.synod.services.json.Mappers;
 import io.synod.services.json.Schema;
 import io.synod.services.json.TypeScan;
+import io.synod.services.types.Origin;
 import io.synod.services.types.Shapes;
 import io.synod.simulation.TestSeeds;
 
@@ -43,7 +44,7 @@ import static io.synod.services.RandomValues.contentsOf;
 class RandomCallsTest
 {
     private static final long[] SEEDS = TestSeeds.numbers(Integer.getInteger("synod.seeds", 300));
-    private static final Shapes SHAPES = new Shapes(Map.of());
+    private static final Shapes SHAPES = new Shapes(Map.of(), new Origin(List.of(RandomCallsTest.class)));
     private static final Pattern TOKEN = Pattern.compile("'[^']*'|[\\w.-]+|.");
     private static final List<String> TOKENS = List.of("null", "true", "0", "-1", "1.5", "1e999999", "1e9999999999",
         "99999999999999999999", "''", "'x'", "'NaN'", "'reversed'", "'@exact'", "'java.lang.Thread'", "[]", "{}",
