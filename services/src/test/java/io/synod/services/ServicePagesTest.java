@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 import javax.tools.ToolProvider;
 
@@ -44,6 +45,24 @@ class ServicePagesTest
             .results().map(block -> block.group(1)).toList();
     }
 
+    /** Applies a block of the kind {@code diff}, whose hunks are separated by empty lines. */
+    static String patched(final String original, final String diff)
+    {
+        String source = original;
+        for (final String hunk : diff.split("\n\n", -1))
+        {
+            assertTrue(source.contains(linesOf(hunk, "-")), hunk);
+            source = source.replace(linesOf(hunk, "-"), linesOf(hunk, "+"));
+        }
+        return source;
+    }
+
+    private static String linesOf(final String hunk, final String sign)
+    {
+        return hunk.lines().filter(line -> line.startsWith(sign)).map(line -> line.substring(1) + "\n")
+            .collect(Collectors.joining());
+    }
+
     @BeforeAll
     static void compile() throws IOException
     {
@@ -52,6 +71,7 @@ class ServicePagesTest
         final List<String> sources = new ArrayList<>(blocks("services.md", "java"));
         sources.addAll(blocks("../reference/services.md", "java"));
         sources.add(blocks("service-state.md", "java").get(0));
+        sources.add(blocks("service-state.md", "java").get(1));
         for (final String block : sources)
         {
             final String source = block.startsWith("package ") ? block :

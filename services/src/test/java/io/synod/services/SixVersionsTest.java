@@ -13,7 +13,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.spi.ToolProvider;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import org.agrona.IoUtil;
@@ -73,20 +72,10 @@ class SixVersionsTest
         build(source);
         for (final String diff : ServicePagesTest.blocks(PAGE, "diff"))
         {
-            for (final String hunk : diff.split("\n\n", -1))
-            {
-                assertTrue(source.contains(linesOf(hunk, "-")), hunk);
-                source = source.replace(linesOf(hunk, "-"), linesOf(hunk, "+"));
-            }
+            source = ServicePagesTest.patched(source, diff);
             build(source);
         }
         assertEquals(LAST + 1, BUILDS.size());
-    }
-
-    private static String linesOf(final String hunk, final String sign)
-    {
-        return hunk.lines().filter(line -> line.startsWith(sign)).map(line -> line.substring(1) + "\n")
-            .collect(Collectors.joining());
     }
 
     private static void build(final String source) throws IOException
