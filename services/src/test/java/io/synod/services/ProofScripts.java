@@ -20,14 +20,14 @@ public final class ProofScripts
     /** The seed selects the state. */
     public static TestScript.Result run(final long seed)
     {
-        final Host<Shown> host = Host.active(Service.of(Shown.class, STATES.get((int)(seed % STATES.size()))));
-        List.of(1, 2, 3, 4).forEach(number -> host.command("{'add':[" + number + "]}"));
         try
         {
+            final Host<Shown> host = Host.active(Service.of(Shown.class, STATES.get((int)(seed % STATES.size()))));
+            List.of(1, 2, 3, 4).forEach(number -> host.command("{'add':[" + number + "]}"));
             host.snapshot();
             return new TestScript.Result(null, null);
         }
-        catch (final IOException ex)
+        catch (final IOException | IllegalArgumentException ex)
         {
             final boolean isFromProof = ex.getMessage().contains(": it comes back with ");
             return isFromProof ? new TestScript.Result(ex.getMessage(), "proof") : new TestScript.Result(null, null);

@@ -249,7 +249,7 @@ class StateShapesTest
     @Test
     void aReleasedVersionFailsItsProofOnceItWouldLoseData() throws IOException
     {
-        final List<String> fields = List.of(".orders", ".total", ".prices", "Wallet.$$delegate");
+        final List<String> fields = List.of(".orders", ".total", ".prices", ".wallet");
         for (int index = 0; index < fields.size(); index++)
         {
             final Host<?> host = fromRelease100();

@@ -183,7 +183,11 @@ class TimersTest
 
     private static Teams fired(final Teams planned, final String response)
     {
-        final Host<Planner> member = Host.active(Service.of(StateTest.Anything.class, Planner::new));
+        return fired(Host.active(Service.of(StateTest.Anything.class, Planner::new)), planned, response);
+    }
+
+    private static Teams fired(final Host<Planner> member, final Teams planned, final String response)
+    {
         member.service.state().planned = planned;
         final String actual = member.command("{'touch':[]}");
         assertTrue(actual.contains(response), actual);
@@ -196,6 +200,15 @@ class TimersTest
     {
         final Set<String> team = new LinkedHashSet<>();
         final Teams teams = fired(new Teams(team, team), "");
+        assertSame(teams.first(), teams.second());
+    }
+
+    @Test
+    void soDoesOneInAVersionOfRelease100()
+    {
+        final Service<Planner> code = Service.of(StateTest.Anything.class, Planner::new);
+        final Set<String> team = new LinkedHashSet<>();
+        final Teams teams = fired(new Host<>(code).activateInRelease100(code), new Teams(team, team), "");
         assertSame(teams.first(), teams.second());
     }
 

@@ -78,7 +78,7 @@ final class UsualStates
         public void add(final int number)
         {
             linked.put(number % 2, "n" + number);
-            linked.remove(1, "n1");
+            linked.remove(1, "n" + (number - 2));
             built.put(number % 3, number);
             sorted.put(number % 3, -number);
             counts.add(number % 2);

@@ -211,7 +211,17 @@ class ValueClassesTest
     @Test
     void aRestartedMemberAgreesAfterCommandsStoreAConstantAgain() throws Exception
     {
-        final Host<State> live = Host.active(create());
+        assertAgreesAfterARestart(Host.active(create()));
+    }
+
+    @Test
+    void soDoesOneInAVersionOfRelease100() throws Exception
+    {
+        assertAgreesAfterARestart(new Host<>(create()).activateInRelease100(create()));
+    }
+
+    private static void assertAgreesAfterARestart(final Host<State> live) throws Exception
+    {
         touch(live);
         final Host<State> restarted = live.restoredAs(create());
         // Enough commands for the digest to include a hash of the whole state.

@@ -341,6 +341,10 @@ final class Comparison
                 enter(part.field().isSynthetic() || Shapes.isOfJdk(part.field().getDeclaringClass()) ?
                     Scope.HIDDEN : Scope.STATE);
             }
+            else if (part.field().isSynthetic() && scope == Scope.STATE)
+            {
+                scope = Scope.HIDDEN;
+            }
             scope = part.isCustom() ? Scope.CUSTOM_ENCODING : scope;
             if (!part.isOpaque() && !(left == live && right == restored))
             {

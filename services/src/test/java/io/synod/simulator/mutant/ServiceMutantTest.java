@@ -63,7 +63,7 @@ final class ServiceMutantTest
         Mutant.of("A migration copies a shared custom object", STATE, "services/state/GraphWriter.java",
             "return sharingCustomObjects();", "return this;"),
         Mutant.of("An immutable custom object has an identity", STATE, "services/state/GraphWriter.java",
-            " || !CustomObjects.mayChange(value)", ""),
+            " && CustomObjects.mayChange(value)", ""),
         Mutant.of("A custom encoding may share its contents", STATE, COMPARISON, "checkNotPartlyEncoded(live);", ""),
         Mutant.of("A static field may change", STATE, "services/LiveState.java", "running.checkConstants();", ""),
         Mutant.of("Constants of other classes may be shared", STATE, "services/state/Constants.java",
@@ -121,6 +121,7 @@ final class ServiceMutantTest
     {
         return MutantSuite.of(getClass(), MutantGroup.of(ServiceScripts.class, MUTANTS, 2),
             MutantGroup.of(StateScripts.class, OF_STATES, 7),
-            MutantGroup.of(ProofScripts.class, OF_ENCODERS, 4));
+            // A class loader scans each service's class only once.
+            MutantGroup.of(ProofScripts.class, OF_ENCODERS, 4).isolated());
     }
 }
