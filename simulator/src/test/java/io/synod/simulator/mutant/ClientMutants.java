@@ -19,10 +19,11 @@ final class ClientMutants
     static final List<Mutant> ALL = List.of(
         // The member's service.
         Mutant.of("A command is acknowledged before it is decided", "5, I14; history 28", APPENDS,
-            "            commands += count;\n",
+            "            commands += count;\n            if (isThrottled)",
             "            commands += count;\n            final io.synod.transport.client.AckRuns early = " +
                 "new io.synod.transport.client.AckRuns().start(sessionId, 1);\n" +
-                "            early.addRun(requestId, result, 1);\n            connection.answers.sendAcks(early);\n"),
+                "            early.addRun(requestId, result, 1);\n            connection.answers.sendAcks(early);\n" +
+                "            if (isThrottled)"),
         Mutant.of("A session is checked against a table from before it was opened", "5, I14", ANSWERS,
             "return sessionId <= replica.decidedThrough() && !replica",
             "return !replica"),
