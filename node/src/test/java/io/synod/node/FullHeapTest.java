@@ -59,9 +59,13 @@ final class FullHeapTest
             options.setProperty("limits.rememberedRequests", "64");
             final ReplicatedStateMachine machine = (command, reply) ->
             {
-                final byte[] copy = new byte[command.length()];
-                command.buffer().getBytes(command.offset(), copy);
-                KEPT.add(copy);
+                // With one copy, the copy that append makes would fail first, and no command would arrive.
+                for (int i = 0; i < 8; i++)
+                {
+                    final byte[] copy = new byte[command.length()];
+                    command.buffer().getBytes(command.offset(), copy);
+                    KEPT.add(copy);
+                }
             };
             final SynodNode node = Nodes.start(NodeSetup.load(options), machine);
             final CountDownLatch told = new CountDownLatch(1);
