@@ -4,11 +4,11 @@
  * with {@link io.synod.services.Service}.
  * <dl>
  * <dt>For most applications</dt>
- * <dd>{@link ChecksCaller}, {@link Command}, {@link Emits}, {@link Event}, {@link EventStream}, {@link ManualState},
- * {@link Migration}, {@link Presence}, {@link Query}, {@link Result}, {@link Service}, {@link ServiceCallbacks},
- * {@link ServiceClient}, {@link ServiceContext}</dd>
+ * <dd>{@link Adapter}, {@link Adapters}, {@link ChecksCaller}, {@link Command}, {@link Emits}, {@link Event},
+ * {@link EventStream}, {@link ManualState}, {@link Migration}, {@link Presence}, {@link Query}, {@link Result},
+ * {@link Service}, {@link ServiceCallbacks}, {@link ServiceClient}, {@link ServiceContext}</dd>
  * <dt>Advanced</dt>
- * <dd>{@link Adapter}, {@link Adapters}, {@link ServiceRequests}</dd>
+ * <dd>{@link ServiceRequests}</dd>
  * </dl>
  * May import: {@code io.synod.services.calls},
  * {@code io.synod.services.json}, {@code io.synod.services.events}, {@code io.synod.services.state},
