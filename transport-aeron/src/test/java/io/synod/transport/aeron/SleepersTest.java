@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 import io.aeron.Publication;
 import io.aeron.Subscription;
@@ -72,7 +71,8 @@ final class SleepersTest
         sleeper.prepare();
         assertFalse(sleeper.pollWakeUp());
         CompletableFuture.runAsync(sleeper::wake).join();
-        LockSupport.parkNanos(1);
+        // Takes the thread's permit.
+        new Sleeper().sleep(1);
         final long startNs = System.nanoTime();
 
         sleeper.sleep(LONG_NS);
