@@ -82,7 +82,8 @@ public final class BatchDescriptor
         buffer.putLong(offset, sessionId, LITTLE_ENDIAN);
         buffer.putLong(offset + REQUEST_ID_OFFSET, requestId, LITTLE_ENDIAN);
         buffer.putInt(offset + LENGTH_OFFSET, length, LITTLE_ENDIAN);
-        buffer.putInt(offset + ZERO_OFFSET, 0, LITTLE_ENDIAN);    }
+        buffer.putInt(offset + ZERO_OFFSET, 0, LITTLE_ENDIAN);
+    }
 
     /** Writes a {@link EntryKind#SESSION_CLOSE} body. The reason is {@link #CLOSED} or {@link #EXPIRED}. */
     public static void putClose(

@@ -3,7 +3,6 @@ package io.synod.services;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
@@ -20,6 +19,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Changes to the types of calls and timers, from one version to the next. */
+@SuppressWarnings("SameNameButDifferent") // Each version has its own classes.
 class CallChangesTest
 {
     private static final String BOOK = "{'book':[{'id':1}]}";

@@ -133,6 +133,7 @@ class CallTypesTest
         LOW;
 
         @JsonValue
+        @SuppressWarnings("DoNotCallSuggester")
         String label()
         {
             throw new UnsupportedOperationException();

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.services;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.testkit.JavaProcess;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Compiles and runs both versions of the order book in the manual's page on Kotlin. */
 @Tag("once")

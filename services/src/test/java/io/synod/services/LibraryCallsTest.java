@@ -29,10 +29,9 @@ import org.eclipse.collections.impl.list.mutable.primitive.DoubleArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import static io.synod.services.CallTypesTest.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
-
-import static io.synod.services.CallTypesTest.assertFails;
 
 /** Calls with the classes of Kotlin, Lombok, protobuf and the collection libraries. */
 class LibraryCallsTest
@@ -181,7 +180,8 @@ class LibraryCallsTest
         final Index index = new Index();
         List.of("b", "a", "b").forEach(tag -> index.byTag.put(tag, index.byTag.size()));
         assertEquals("[b=0, a=1, b=2]", libraries.index(index).byTag.entries().toString());
-        final Guava guava = new Guava(ImmutableList.of("x"), ImmutableMap.of("b", 1L, "a", 2L), TreeBasedTable.create());
+        final Guava guava =
+            new Guava(ImmutableList.of("x"), ImmutableMap.of("b", 1L, "a", 2L), TreeBasedTable.create());
         guava.table.put(1, "c", 3L);
         assertEquals(guava.toString(), libraries.guava(guava).toString());
     }

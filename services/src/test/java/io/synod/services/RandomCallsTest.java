@@ -34,11 +34,10 @@ import io.synod.services.types.Origin;
 import io.synod.services.types.Shapes;
 import io.synod.simulation.TestSeeds;
 
+import static io.synod.services.RandomValues.contentsOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-
-import static io.synod.services.RandomValues.contentsOf;
 
 /** Properties of the encoding of calls. {@code -Dsynod.seed} and {@code -Dsynod.seeds} choose the seeds. */
 class RandomCallsTest

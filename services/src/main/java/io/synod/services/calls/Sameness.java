@@ -56,7 +56,7 @@ final class Sameness
     {
     }
 
-    private final Map<Object, Object> visited = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, Object> visited = new IdentityHashMap<>();
     private final Shapes shapes;
     private int depth;
 

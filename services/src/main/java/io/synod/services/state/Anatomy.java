@@ -100,7 +100,7 @@ final class Anatomy
             .toList();
     }
 
-    /** Protobuf's classes cache sizes and hash codes in ordinary fields, and their {@code equals} omits nothing else. */
+    /** Protobuf caches sizes and hash codes in ordinary fields, and its {@code equals} omits nothing else. */
     private static boolean isMessage(final Class<?> type)
     {
         return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass).anyMatch(

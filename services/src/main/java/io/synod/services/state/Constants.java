@@ -132,7 +132,7 @@ public final class Constants
     }
 
     /** The contents of the static fields at one time. */
-    public final class Baseline
+    public static final class Baseline
     {
         private final List<Field> fields;
         private final Function<Object, List<Object>> contents;

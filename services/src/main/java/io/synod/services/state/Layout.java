@@ -22,7 +22,12 @@ record Layout(Map<Class<?>, Form> forms, Marks marks)
      * @param constants    the names of an enum's constants.
      * @param isValueClass whether an instance with immutable contents has no identity.
      */
-    record Form(String name, StoredClass source, List<Part> parts, Map<Object, String> constants, boolean isValueClass)
+    record Form(
+        String name,
+        StoredClass source,
+        List<Part> parts,
+        IdentityHashMap<Object, String> constants,
+        boolean isValueClass)
     {
     }
 
@@ -54,7 +59,7 @@ record Layout(Map<Class<?>, Form> forms, Marks marks)
     private static Form formOf(final StoredClass stored, final Predicate<String> isActive)
     {
         final Predicate<String> hasPart = part -> stored.isUndeclared || isActive.test(stored.name + "." + part);
-        final Map<Object, String> constants = new IdentityHashMap<>();
+        final IdentityHashMap<Object, String> constants = new IdentityHashMap<>();
         stored.constants.keySet().stream().filter(hasPart)
             .forEach(name -> constants.put(stored.constants.get(name), name));
         return new Form(stored.name, stored,

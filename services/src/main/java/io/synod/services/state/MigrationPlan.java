@@ -106,9 +106,9 @@ public final class MigrationPlan
             (next.json == null) == (old.json == null) && (next.rule == null) == (old.rule == null) ? next : null;
     }
 
-    private Map<Object, String> constantsOf(final StoredClass old, final StoredClass next)
+    private IdentityHashMap<Object, String> constantsOf(final StoredClass old, final StoredClass next)
     {
-        final Map<Object, String> names = new IdentityHashMap<>();
+        final IdentityHashMap<Object, String> names = new IdentityHashMap<>();
         old.constants.forEach((name, constant) ->
         {
             names.put(constant, newName(nameOf(old, name), name));

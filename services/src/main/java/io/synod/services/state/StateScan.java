@@ -312,7 +312,8 @@ final class StateScan
         final StoredClass stored = classes.computeIfAbsent(nameOf(raw), name -> new StoredClass(name, raw));
         if (stored.type != raw)
         {
-            throw refused(path, raw, ", and " + stored.type.getName() + " has the same simple name: rename one of them");
+            throw refused(
+                path, raw, ", and " + stored.type.getName() + " has the same simple name: rename one of them");
         }
         return stored;
     }

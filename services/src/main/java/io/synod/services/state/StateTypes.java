@@ -83,7 +83,11 @@ public final class StateTypes
      * @throws IllegalArgumentException if a class cannot be stored, unless a log may be running with it already.
      */
     public static StateTypes of(
-        final Object instance, final Class<?> contextType, final JavaType timer, final TypeScan scan, final Shapes shapes)
+        final Object instance,
+        final Class<?> contextType,
+        final JavaType timer,
+        final TypeScan scan,
+        final Shapes shapes)
     {
         final StateScan.Source source =
             new StateScan.Source(instance, contextType, timer, scan.schema(), shapes, scan.isReleased());
@@ -181,7 +185,8 @@ public final class StateTypes
     /** Names the fields that a version lacks, and that no constructor would give their initial values. */
     public List<String> uninitializedSince(final Schema version)
     {
-        return classes.values().stream().filter(stored -> stored.lacksConstructor() && version.has(element(stored.name)))
+        return classes.values().stream()
+            .filter(stored -> stored.lacksConstructor() && version.has(element(stored.name)))
             .flatMap(stored -> stored.fields.values().stream().filter(field -> !field.isOpaque())
                 .map(field -> stored.name + "." + field.name()))
             .filter(name -> !version.has(element(name))).sorted().toList();

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.client;
 
-import io.synod.annotation.Internal;
 import org.agrona.DirectBuffer;
+
+import io.synod.annotation.Internal;
 
 /**
  * A {@link RequestInbox} that can also take a <i>run</i>: consecutive commands of one batch, which need their checks
