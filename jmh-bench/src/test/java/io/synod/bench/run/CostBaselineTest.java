@@ -118,9 +118,7 @@ final class CostBaselineTest
         final CostBaseline stored = CostBaseline.read(Path.of("cost-baseline.txt"));
         for (final CostScenario scenario : CostScenario.values())
         {
-            // Until their rows are stored, "bench cost --baseline" itself fails for the embedded scenarios.
-            assertTrue(scenario.isEmbedded() || stored.rows().get(scenario + " members").get(Count.CALLS) > 0,
-                scenario::toString);
+            assertTrue(stored.rows().get(scenario + " members").get(Count.CALLS) > 0, scenario::toString);
         }
     }
 
