@@ -84,7 +84,8 @@ public class LibraryClassesTest
     void soAreThoseForTheOtherPrimitiveTypes() throws Exception
     {
         check(REPEATED.asMatchPredicate());
-        assertTrue(counts.values().stream().allMatch(count -> count > 500), counts.toString());
+        counts.forEach((outcome, count) -> assertTrue(outcome.endsWith("refused") || count > 1000, counts::toString));
+        assertEquals(6, counts.size(), counts::toString);
     }
 
     private void check(final Predicate<String> isSelected) throws Exception
