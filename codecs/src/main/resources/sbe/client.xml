@@ -13,7 +13,7 @@
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.synod.codecs.client"
                    id="102"
-                   version="5"
+                   version="6"
                    semanticVersion="0.1"
                    description="What clients and members say to each other"
                    byteOrder="littleEndian"
@@ -167,6 +167,7 @@
         <field name="isJournalFull" id="8" type="int32" description="1 if entries are refused for want of room"/>
         <field name="refusal" id="9" type="int32" description="0, or why the member serves this client no further"/>
         <field name="formation" id="10" type="int64" sinceVersion="1" description="Which cluster: another one after a restore"/>
+        <field name="wideWindow" id="11" type="int32" sinceVersion="6" description="Requests in flight with AppendWide; 0 if not offered"/>
     </sbe:message>
 
     <sbe:message name="SessionOpened" id="22" description="The answer to OpenSession">
@@ -435,6 +436,13 @@
     <sbe:message name="AppendAtomic" id="46" sinceVersion="4" description="A request: as AppendBatch, but all commands go into one entry, or none does">
         <field name="sessionId" id="1" type="SessionId" description="The session of the requests"/>
         <field name="requestId" id="2" type="RequestId" description="The first command's; the others follow without gaps"/>
+        <data name="commands" id="3" type="body" description="For each command its length, an int32, and its bytes"/>
+    </sbe:message>
+
+    <sbe:message name="AppendWide" id="58" sinceVersion="6" description="A request: as AppendBatch, but beyond maxInFlight">
+        <field name="sessionId" id="1" type="SessionId" description="The session of the requests"/>
+        <field name="requestId" id="2" type="RequestId" description="The first command's; the others follow without gaps"/>
+        <field name="oldestRequestId" id="4" type="RequestId" description="The session's oldest request without an acknowledgement"/>
         <data name="commands" id="3" type="body" description="For each command its length, an int32, and its bytes"/>
     </sbe:message>
 

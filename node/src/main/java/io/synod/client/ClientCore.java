@@ -213,6 +213,10 @@ public final class ClientCore extends MemberCore
             return producer == null ? sessionRequest.open(links.outbox(members.leader()), nowNs) : openProducer();
         }
         doubt.work(nowNs);
+        if (sender.isStranded(nowNs))
+        {
+            return sessionRequest.close(links.outbox(members.leader()), sessionId(), nowNs);
+        }
         final int asked = commands.retry();
         final long refusal = commands.refusalOfFirst();
         return asked + (refusal != 0 ? refuseFirst(refusal) : flush());

@@ -34,6 +34,8 @@ public final class Members
     private long changes;
     private int maxCommandLength;
     private int maxInFlight;
+    private int wideWindow;
+    private long sessionTimeoutNs;
     private boolean isJournalFull;
     private boolean knowsProducers = true;
     /** The formation id, which changes when the cluster is created again or restored; 0 until a member has answered. */
@@ -261,6 +263,8 @@ public final class Members
             isJournalFull = state.isJournalFull();
             maxCommandLength = state.maxCommandLength();
             maxInFlight = state.maxInFlight();
+            wideWindow = state.wideWindow();
+            sessionTimeoutNs = state.sessionTimeoutNs();
             knowsProducers = state.knowsProducers();
         }
         else if (memberId == leader && !state.isLeader())
@@ -500,6 +504,17 @@ public final class Members
     public int maxInFlight()
     {
         return maxInFlight;
+    }
+
+    long sessionTimeoutNs()
+    {
+        return sessionTimeoutNs;
+    }
+
+    /** The leader's {@link MemberState#wideWindow}. */
+    int wideWindow()
+    {
+        return wideWindow;
     }
 
     public boolean isJournalFull()

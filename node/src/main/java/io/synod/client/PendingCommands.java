@@ -57,6 +57,7 @@ final class PendingCommands
     void produceAs(final ProducerCore newProducer)
     {
         producer = newProducer;
+        sender.keepNarrow();
         if (producer.hasLongAppends())
         {
             window.allowLongAppends();
@@ -104,6 +105,7 @@ final class PendingCommands
     /** Tracks the state machine's answers from the next request on. */
     void wantAnswers()
     {
+        sender.keepNarrow();
         answers.want(window.nextRequestId() - 1);
     }
 

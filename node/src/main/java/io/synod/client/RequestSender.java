@@ -19,6 +19,7 @@ final class RequestSender
     private final MemberLinks links;
     private final long retryIntervalNs;
     private final RetryAllowance allowance;
+    private final WideWindow wide;
     private long sessionId;
     private long sessionBase;
     private boolean isHeld;
@@ -47,6 +48,7 @@ final class RequestSender
         this.links = links;
         this.retryIntervalNs = retryIntervalNs;
         allowance = new RetryAllowance(retryIntervalNs);
+        wide = new WideWindow(members);
     }
 
     /** Starts a new session, in which the waiting requests are sent from the oldest. */
@@ -64,6 +66,19 @@ final class RequestSender
         sessionId = 0;
         isHeld = false;
         allowance.onResend();
+        wide.onSessionEnded();
+    }
+
+    /** Never exceeds the number of requests that the members remember in any case. */
+    void keepNarrow()
+    {
+        wide.forbid();
+    }
+
+    /** See {@link WideWindow#isStranded}. */
+    boolean isStranded(final long nowNs)
+    {
+        return wide.isStranded(window.firstRequestId(), nowNs);
     }
 
     /** Sends nothing until {@link #resume}, or the next session. */
@@ -147,6 +162,7 @@ final class RequestSender
     void rewind(final long requestId, final long nowNs)
     {
         allowance.onResend();
+        wide.onRewind(sentThrough);
         nextToSend = requestId;
         progressNs = nowNs;
     }
@@ -240,8 +256,10 @@ final class RequestSender
         }
         // Members retain sequences and answers only for a limited number of requests.
         final long oldest = Math.min(window.firstRequestId(), answeredThrough + 1);
-        final long limit = Math.min(
-            window.nextRequestId(), oldest + Math.min(members.maxInFlight(), maxUnanswered));
+        final long narrowLimit = oldest + Math.min(members.maxInFlight(), maxUnanswered);
+        final boolean isWide = nextToSend >= narrowLimit;
+        final long limit =
+            Math.min(window.nextRequestId(), isWide ? wide.limit(oldest, nextToSend, bytesInFlight()) : narrowLimit);
         if (nextToSend >= limit || window.length(nextToSend) > maxCommandLength)
         {
             return false;
@@ -253,8 +271,9 @@ final class RequestSender
         final long nextAtomic = window.nextAtomic(nextToSend);
         final int size = nextAtomic == nextToSend ? window.atomicSize(nextToSend) : window.batchSize(
             nextToSend, Math.min(limit, nextAtomic), maxCommandLength, links.maxBatchLength(members.leader()));
-        if (nextAtomic == nextToSend ? !sendAtomic(size, oldest, limit, maxCommandLength) :
-            !send(links.outbox(members.leader()), size))
+        final RequestOutbox outbox = links.outbox(members.leader());
+        if (nextAtomic == nextToSend ? isWide || !sendAtomic(size, oldest, limit, maxCommandLength) :
+            isWide ? !sendWide(outbox, size, oldest) : !send(outbox, size))
         {
             return false;
         }
@@ -274,7 +293,7 @@ final class RequestSender
 
     /**
      * Sends an atomic append, if the limits allow. One that exceeds the limit of requests in flight is sent when
-     * nothing else is in flight. The members then forget the sequences of its first requests, but the client
+     * nothing else is in flight. Members before 1.1 then forget the sequences of its first requests, but the client
      * derives them from the sequence of its last request.
      */
     private boolean sendAtomic(final int size, final long oldest, final long limit, final int maxCommandLength)
@@ -283,6 +302,13 @@ final class RequestSender
             window.weight(nextToSend) <= maxCommandLength &&
             links.outbox(members.leader()).sendAppendAtomic(sessionId, nextToSend - sessionBase, window.buffer(),
                 window.offset(nextToSend) - RequestWindow.HEAD_LENGTH, window.batchLength(nextToSend, size));
+    }
+
+    private boolean sendWide(final RequestOutbox outbox, final int size, final long oldest)
+    {
+        wide.onSent(nextToSend + size - 1);
+        return outbox.sendAppendWide(sessionId, nextToSend - sessionBase, oldest - sessionBase, window.buffer(),
+            window.offset(nextToSend) - RequestWindow.HEAD_LENGTH, window.batchLength(nextToSend, size));
     }
 
     private boolean send(final RequestOutbox outbox, final int size)

@@ -499,6 +499,12 @@ final class ReplicaState
         }
 
         @Override
+        public boolean hasWideWindows()
+        {
+            return level.get() >= FeatureLevel.RELEASE_1_1;
+        }
+
+        @Override
         public long sessionOwner()
         {
             return links.sessionOwner(clusterVersion());

@@ -178,7 +178,8 @@ final class NodeOptions
         .byDefault(1024).range("1", "1048576"));
     static final Option<Integer> REMEMBERED_REQUESTS = config(config -> config.limits().rememberedRequests(),
         Option.of("limits.rememberedRequests", COUNT,
-        "Commands that a session can have in flight. Each takes 16 bytes of heap per session.")
+        "Commands that a session can always have in flight; plain appends in batches can have eight times as many, " +
+        "up to 8,192. Each takes 16 bytes of heap per session.")
         .byDefault(1024).powerOfTwo("1", "65536").constraint("at most 268435456 / `limits.maxSessions`"));
     static final Option<Integer> FETCH_SLOTS = config(config -> config.limits().fetchSlots(),
         Option.of("limits.fetchSlots", COUNT,

@@ -17,6 +17,10 @@ import io.synod.replica.Replica;
  */
 final class ClientAppends
 {
+    private static final int WIDE_FACTOR = 8;
+    /** As many commands of 100 bytes fill the time of an fsync on a fast disk. */
+    private static final int MAX_WIDE_WINDOW = 8192;
+
     private final Replica replica;
     private final int maxInFlight;
     private final ConnectionTable connections;
@@ -94,8 +98,13 @@ final class ClientAppends
         {
             return onNoCapacity(connection, requestId, nowNs);
         }
-        final long result = requestId > connection.ackedThrough + maxInFlight ?
-            replies.tooMany(connection, sessionId) : count == 1 ? offer(sessionId, requestId, buffer, offset, length) :
+        if (!connection.isAckDue() && requestId > connection.ackedThrough + windowOf(connection))
+        {
+            // The connection began with a stale request, or some are missing. The session table knows which.
+            connection.ackedThrough = requestId - 1;
+        }
+        final long result = requestId > connection.ackedThrough + windowOf(connection) ?
+            replies.tooMany(sessionId) : count == 1 ? offer(sessionId, requestId, buffer, offset, length) :
             offerAll(connection, requestId, buffer, offset, length);
         if (result > 0)
         {
@@ -134,7 +143,7 @@ final class ClientAppends
         {
             return 0;
         }
-        final int maxCount = (int)Math.max(0, connection.ackedThrough + maxInFlight - connection.takenThrough);
+        final int maxCount = (int)Math.max(0, connection.ackedThrough + windowOf(connection) - connection.takenThrough);
         final int count = replica.offerRun(sessionId, firstRequestId, list, offset, length, maxCount);
         if (count > 0)
         {
@@ -143,6 +152,40 @@ final class ClientAppends
             connection.takenThrough += count;
         }
         return count;
+    }
+
+    /**
+     * Decides on a batch that exceeds the requests in flight that every session may have. It is admitted only if the
+     * session table will still know the client's oldest open request, however the batch is split among entries. Every
+     * member builds the same table from the log, so any later leader can acknowledge that request too.
+     */
+    boolean admitWide(
+        final long connectionId, final long sessionId, final long oldestRequestId, final int count, final long nowNs)
+    {
+        final Connection connection = connections.served(connectionId);
+        if (connection == null)
+        {
+            return false;
+        }
+        connection.isWide = true;
+        if (replica.retains(sessionId, oldestRequestId, count))
+        {
+            return true;
+        }
+        connections.use(connection, sessionId, replies);
+        onNotTaken(connection, sessionId, Proposal.REQUEST_GAP, nowNs);
+        return false;
+    }
+
+    private int windowOf(final Connection connection)
+    {
+        return connection.isWide ? wideWindow(maxInFlight) : maxInFlight;
+    }
+
+    /** The number of requests that a session may have in flight while they form runs. */
+    static int wideWindow(final int rememberedRequests)
+    {
+        return Math.max(rememberedRequests, Math.min(WIDE_FACTOR * rememberedRequests, MAX_WIDE_WINDOW));
     }
 
     /** Handles a command that cannot be accepted now. Returns false if it stays in its stream. */

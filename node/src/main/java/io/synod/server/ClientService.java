@@ -323,6 +323,13 @@ public final class ClientService implements RunInbox
     }
 
     @Override
+    public boolean onAppendWide(
+        final long connectionId, final long sessionId, final long oldestRequestId, final int count)
+    {
+        return appends.admitWide(connectionId, sessionId, oldestRequestId, count, nowNs);
+    }
+
+    @Override
     public void onCloseSession(final long connectionId, final long sessionId)
     {
         final Connection connection = connections.heard(connectionId);

@@ -50,6 +50,8 @@ final class Connection
     long takenBallot;
     long takenThrough;
     long ackedThrough;
+    /** Whether the client has sent requests in a wide window. */
+    boolean isWide;
     boolean isExpectedDue;
     boolean isClosedDue;
     boolean isCloseWanted;

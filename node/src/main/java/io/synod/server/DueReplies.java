@@ -99,21 +99,14 @@ final class DueReplies
         state.formation(formation);
     }
 
-    /**
-     * Returns the {@link Proposal} code for a request beyond the in-flight limit. If acknowledgements are due, the
-     * request only has to wait for them. Otherwise, earlier requests are missing.
-     */
-    long tooMany(final Connection connection, final long sessionId)
+    /** Returns the {@link Proposal} code for a request beyond the in-flight limit, while acknowledgements are due. */
+    long tooMany(final long sessionId)
     {
         if (replica.role() != Role.LEADER)
         {
             return Proposal.NOT_LEADER;
         }
-        if (isClosed(sessionId))
-        {
-            return Proposal.SESSION_UNKNOWN;
-        }
-        return connection.isAckDue() ? Proposal.WINDOW_FULL : Proposal.REQUEST_GAP;
+        return isClosed(sessionId) ? Proposal.SESSION_UNKNOWN : Proposal.WINDOW_FULL;
     }
 
     private boolean sendState(final Connection connection, final boolean isJournalFull)
@@ -121,6 +114,7 @@ final class DueReplies
         state
             .leader(replica.leaderBallot(), replica.role() == Role.LEADER)
             .limits(config.sessionTimeoutNs(), config.maxCommandLength(), config.maxInFlight())
+            .wideWindow(services.hasWideWindows() ? ClientAppends.wideWindow(config.maxInFlight()) : 0)
             .log(config.durability(), replica.decidedSequence(), isJournalFull)
             .refusal(connection.refusal);
         final ClusterMembers members = services.members();
@@ -174,13 +168,16 @@ final class DueReplies
             return 0;
         }
         runs.start(sessionId, config.durability());
-        for (long requestId = connection.ackedThrough + 1; requestId <= last; requestId++)
+        for (long requestId = connection.ackedThrough + 1; requestId <= last;)
         {
             final long sequence = sessions.lookUp(sessionId, requestId);
-            if (sequence <= 0 || !runs.add(requestId, sequence))
+            final long count =
+                sequence <= 0 ? 0 : Math.min(sessions.restOfRun(sessionId, requestId), last + 1 - requestId);
+            if (count == 0 || !runs.addRun(requestId, sequence, (int)count))
             {
                 break;
             }
+            requestId += count;
         }
         if (runs.size() == 0)
         {

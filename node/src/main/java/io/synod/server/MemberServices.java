@@ -32,6 +32,12 @@ public interface MemberServices
         return false;
     }
 
+    /** Whether all members remember a session's requests as runs, so that clients may have more in flight. */
+    default boolean hasWideWindows()
+    {
+        return false;
+    }
+
     /** The protocol version that all members have reached; 0 while it is unknown. */
     default int clusterVersion()
     {

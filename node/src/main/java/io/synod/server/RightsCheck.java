@@ -263,6 +263,14 @@ public final class RightsCheck implements RunInbox
     }
 
     @Override
+    public boolean onAppendWide(
+        final long connectionId, final long sessionId, final long oldestRequestId, final int count)
+    {
+        return begin(connectionId) && mayUse(sessionId) &&
+            next.onAppendWide(connectionId, sessionId, oldestRequestId, count);
+    }
+
+    @Override
     public void onOpenProducer(final long connectionId, final long nonce, final ProducerClaim claim)
     {
         if (begin(connectionId) && may(Right.APPEND))

@@ -27,6 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 final class ClientCoreTest
 {
     private static final long NONCE = 9;
+    private static final long SESSION_TIMEOUT_NS = 1000;
     private static final UnsafeBuffer COMMAND = new UnsafeBuffer(new byte[8]);
     private static final AnswerHandler NO_QUERIES = (queryId, sequence, buffer, offset, length) ->
     {
@@ -368,5 +369,74 @@ final class ClientCoreTest
         leads(0, Ballot.pack(1, 0));
 
         assertEquals(1, core.members().leader());
+    }
+
+    private void leadsWide(final int memberId, final int wideWindow)
+    {
+        core.onMemberState(memberId, new MemberState().leader(Ballot.pack(2 + memberId, memberId), true)
+            .limits(SESSION_TIMEOUT_NS, 64, 4).wideWindow(wideWindow).log(1, 0, false));
+    }
+
+    private List<String> sent(final String kind)
+    {
+        return said.take().stream().filter(line -> line.contains(kind)).toList();
+    }
+
+    @Test
+    void goesBeyondTheRememberedRequestsOnlyAsFarAsTheLeaderOffers()
+    {
+        open(NONCE, 7);
+        leadsWide(0, 6);
+        offer(8);
+        pass(1);
+
+        assertEquals(List.of("0: wide 7 from 5 of 1 after 1", "0: wide 7 from 6 of 1 after 1"), sent("wide"));
+    }
+
+    @Test
+    void staysNarrowWhileItRepeatsRequests()
+    {
+        open(NONCE, 7);
+        leadsWide(0, 8);
+        offer(8);
+        pass(1);
+        said.take();
+
+        core.onExpected(0, 7, 5);
+        pass(1);
+        assertEquals(List.of(), sent("wide"));
+
+        core.onAcks(0, acks(7, 1, 1, 8));
+        offer(5);
+        pass(1);
+        assertEquals(List.of("0: wide 7 from 13 of 1 after 9"), sent("wide"));
+    }
+
+    @Test
+    void staysNarrowIfItWantsAnswers()
+    {
+        open(NONCE, 7);
+        leadsWide(0, 8);
+        core.wantAnswers();
+        offer(7);
+        pass(1);
+
+        assertEquals(List.of(), sent("wide"));
+    }
+
+    @Test
+    void closesASessionWhoseRequestsADowngradedLeaderCannotAcknowledge()
+    {
+        open(NONCE, 7);
+        leadsWide(0, 8);
+        offer(8);
+        pass(1);
+
+        leadsWide(1, 0);
+        pass(1);
+        pass(SESSION_TIMEOUT_NS - 1);
+        assertEquals(List.of(), sent("close"));
+        pass(1);
+        assertEquals(List.of("1: close 7"), sent("close"));
     }
 }

@@ -184,6 +184,19 @@ final class Said implements MemberLinks
         }
 
         @Override
+        public boolean sendAppendWide(
+            final long sessionId,
+            final long requestId,
+            final long oldestRequestId,
+            final DirectBuffer list,
+            final int offset,
+            final int length)
+        {
+            return say("wide " + sessionId + " from " + requestId + " of " + CommandList.count(list, offset, length) +
+                " after " + oldestRequestId);
+        }
+
+        @Override
         public boolean sendAppendAtomic(
             final long sessionId, final long requestId, final DirectBuffer list, final int offset, final int length)
         {

@@ -50,6 +50,18 @@ class SilentOutbox implements RequestOutbox
     }
 
     @Override
+    public boolean sendAppendWide(
+        final long sessionId,
+        final long requestId,
+        final long oldestRequestId,
+        final DirectBuffer list,
+        final int offset,
+        final int length)
+    {
+        return true;
+    }
+
+    @Override
     public boolean sendAppendAtomic(
         final long sessionId, final long requestId, final DirectBuffer list, final int offset, final int length)
     {

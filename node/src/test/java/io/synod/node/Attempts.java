@@ -207,6 +207,14 @@ final class Attempts
         return () -> machine.applied.contains(command);
     }
 
+    BooleanSupplier appendWide(final Session session, final String start)
+    {
+        final String command = start + NUMBERS.incrementAndGet();
+        final DirectBuffer list = CommandList.of(command.getBytes(US_ASCII));
+        ownLine().send(to -> to.sendAppendWide(session.id, 1, 1, list, 0, list.capacity()));
+        return () -> machine.applied.contains(command);
+    }
+
     /** The first command is allowed to everyone who may append. */
     BooleanSupplier appendAtomic(final Session session, final String start)
     {

@@ -43,7 +43,8 @@ final class RightsCheckTest
     {
         Stream.of("onConnect", "onDisconnect", "onKeepAlive", "onUnsubscribe", "onAskStatus")
             .forEach(name -> NEEDED.put(name, null));
-        Stream.of("onOpenSession", "onOpenProducer", "onAppend", "onAppendAtomic", "onCloseSession", "onAskAnswers")
+        Stream.of("onOpenSession", "onOpenProducer", "onAppend", "onAppendAtomic", "onAppendWide", "onCloseSession",
+            "onAskAnswers")
             .forEach(name -> NEEDED.put(name, Right.APPEND));
         Stream.of("onSubscribe", "onCredit", "onAskMachine", "onAskPosition", "onAskStart", "onSavePosition")
             .forEach(name -> NEEDED.put(name, Right.READ));
@@ -223,8 +224,8 @@ final class RightsCheckTest
         final LogScope groups = LogScope.named("orders/groups");
 
         assertEquals(needing(Right.READ), allowed(LogScope.named("orders/0"), "consume=orders:a"));
-        assertEquals(needing(null, "onOpenSession", "onOpenProducer", "onCloseSession", "onAskAnswers"),
-            allowed(groups, "consume=orders:a consume=orders:b consume=other:c"));
+        assertEquals(needing(null, "onOpenSession", "onOpenProducer", "onCloseSession", "onAskAnswers",
+            "onAppendWide"), allowed(groups, "consume=orders:a consume=orders:b consume=other:c"));
         assertEquals(List.of("a/ b/", "a/ b/", "a/ b/"), prefixes);
         assertFalse(groups.mayReadLog(party));
         assertEquals(Set.of(), allowed(groups, "produce=orders consume=orders"));
@@ -265,7 +266,9 @@ final class RightsCheckTest
             arguments[arguments.length - 1] = Integer.BYTES;
         }
         final Object result = method.invoke(checked, arguments);
-        assertTrue(result == null || (Boolean)result, "a frame that is refused must not come again");
+        // The result of onAppendWide only says whether its commands follow.
+        assertTrue(result == null || (Boolean)result || "onAppendWide".equals(method.getName()),
+            "a frame that is refused must not come again");
     }
 
     @Test
@@ -305,7 +308,7 @@ final class RightsCheckTest
     {
         party = Party.client("billing", EnumSet.of(Right.APPEND, Right.READ), "billing/");
         final Set<String> unchecked = Set.of("onConnect", "onDisconnect", "onKeepAlive", "onUnsubscribe", "onAskStatus",
-            "onOpenSession", "onOpenProducer", "onCloseSession", "onAskAnswers");
+            "onOpenSession", "onOpenProducer", "onCloseSession", "onAskAnswers", "onAppendWide");
         for (final Method method : RequestInbox.class.getMethods())
         {
             call(method);

@@ -199,6 +199,11 @@ final class Leader extends ReplicaPart
         return isJournalFull() ? Proposal.JOURNAL_FULL : Proposal.WINDOW_FULL;
     }
 
+    boolean retains(final long sessionId, final long requestId, final int count)
+    {
+        return proposer.retains(sessionId, requestId, count);
+    }
+
     /** Opens a session: its id is the slot of the entry. */
     long openSession(final long owner)
     {

@@ -231,6 +231,12 @@ public final class Replica extends ReplicaPart
             memberRole.isLeader() ? leader.offerRun(sessionId, firstRequestId, list, offset, length, maxCount) : 0);
     }
 
+    /** Whether the leader's chain {@link SessionTable#retains} these requests. True on any other member. */
+    public boolean retains(final long sessionId, final long requestId, final int count)
+    {
+        return !memberRole.isLeader() || leader.retains(sessionId, requestId, count);
+    }
+
     public long openSession()
     {
         return openSession(0);

@@ -207,6 +207,12 @@ public final class Proposer
         return chainSessions.lookUp(sessionId, requestId);
     }
 
+    /** As {@link SessionTable#retains}, for the chain. */
+    public boolean retains(final long sessionId, final long requestId, final int count)
+    {
+        return chainSessions.retains(sessionId, requestId, count);
+    }
+
     public boolean isSessionOpen(final long sessionId)
     {
         return chainSessions.isOpen(sessionId);

@@ -14,8 +14,8 @@ import io.synod.protocol.Verify;
 /**
  * The deduplication table: for each open session, its last request id in the log and the sequences of its recent
  * requests (Ongaro, "Consensus: Bridging Theory and Practice", 6.3). It is an open-addressing hash table keyed by
- * session id. Each session keeps its sequences in a ring buffer, which is allocated only when the session opens,
- * because most members have few sessions.
+ * session id. Each session keeps its sequences in {@link SequenceRuns}, which are allocated only when the session
+ * opens, because most members have few sessions.
  */
 public final class SessionTable
 {
@@ -30,12 +30,11 @@ public final class SessionTable
     private final ProducerTable producers = new ProducerTable();
     private int mask;
     private long[] ids;
-    private long[] lastRequestIds;
     private long[] lastTimesNs;
     /** The owner of each session, as in {@link BatchDescriptor#owner}. */
     private long[] owners;
-    /** The ring of each open session; null in a free bucket. */
-    private long[][] sequences;
+    /** The requests of each open session; null in a free bucket. */
+    private SequenceRuns[] sequences;
     private int openSessions;
     private int lastFound;
 
@@ -43,8 +42,8 @@ public final class SessionTable
     private SessionsCopy copy;
 
     /**
-     * Creates an empty table. {@code maxSessions} must be at least 1. The table keeps the sequences of each session's
-     * last {@code rememberedRequests} requests; that number must be a power of two.
+     * Creates an empty table. {@code maxSessions} must be at least 1. The table keeps the sequences of at least each
+     * session's last {@code rememberedRequests} requests; that number must be a power of two.
      */
     public SessionTable(final int maxSessions, final int rememberedRequests)
     {
@@ -71,10 +70,9 @@ public final class SessionTable
     {
         this.mask = capacity - 1;
         this.ids = new long[capacity];
-        this.lastRequestIds = new long[capacity];
         this.lastTimesNs = new long[capacity];
         this.owners = new long[capacity];
-        this.sequences = new long[capacity][];
+        this.sequences = new SequenceRuns[capacity];
     }
 
     public int openSessions()
@@ -114,7 +112,7 @@ public final class SessionTable
     public long expectedRequestId(final long sessionId)
     {
         final int i = find(sessionId);
-        return i == NOT_FOUND ? Proposal.SESSION_UNKNOWN : lastRequestIds[i] + 1;
+        return i == NOT_FOUND ? Proposal.SESSION_UNKNOWN : lastRequestIdAt(i) + 1;
     }
 
     /**
@@ -146,7 +144,7 @@ public final class SessionTable
         {
             return Proposal.SESSION_UNKNOWN;
         }
-        final long last = lastRequestIds[i];
+        final long last = lastRequestIdAt(i);
         if (requestId == last + 1)
         {
             return 0;
@@ -155,8 +153,21 @@ public final class SessionTable
         {
             return Proposal.REQUEST_GAP;
         }
-        final long sequence = requestId > last - rememberedRequests ? sequenceAt(i, requestId) : 0;
+        final long sequence = sequenceAt(i, requestId);
         return sequence > 0 ? sequence : Proposal.REQUEST_FORGOTTEN;
+    }
+
+    /** For a request whose sequence {@link #lookUp} knows: how many from it on have consecutive sequences. */
+    public long restOfRun(final long sessionId, final long requestId)
+    {
+        return sequences[find(sessionId)].restOfRun(requestId);
+    }
+
+    /** Whether a session can add {@code count} requests without forgetting any from {@code requestId} on. */
+    public boolean retains(final long sessionId, final long requestId, final int count)
+    {
+        final int i = find(sessionId);
+        return i == NOT_FOUND || sequences[i].retains(requestId, count);
     }
 
     public void onCommand(final long sessionId, final long requestId, final long sequence, final long timeNs)
@@ -174,32 +185,20 @@ public final class SessionTable
         final int i = find(sessionId);
         Verify.that(i != NOT_FOUND, "a command in the log belongs to an open session", sessionId, requestId);
         Verify.that(
-            requestId == lastRequestIds[i] + 1, "each request is in the log once, in order", sessionId, requestId);
+            requestId == lastRequestIdAt(i) + 1, "each request is in the log once, in order", sessionId, requestId);
         beforeChange(i);
         lastTimesNs[i] = timeNs;
-        fitRing(i, requestId + count - 1);
-        for (int k = 0; k < count; k++)
+        for (int done = 0; done < count;)
         {
-            sequenceAt(i, requestId + k, sequence + k);
-            if ((requestId + k & rememberedRequests - 1) == 0)
+            // A producer saves its sequences whenever the request ids have gone once around the ring.
+            final int untilLap = rememberedRequests - (int)(lastRequestIdAt(i) & rememberedRequests - 1);
+            final int added = Math.min(count - done, untilLap);
+            sequences[i].add(sequence + done, added);
+            done += added;
+            if (added == untilLap)
             {
-                lastRequestIds[i] = requestId + k;
                 producers.saveSequences(this, i);
             }
-        }
-        lastRequestIds[i] = requestId + count - 1;
-    }
-
-    /**
-     * Grows a ring if necessary. A ring that is below its full size has not wrapped around yet, so its sequences keep
-     * their indexes.
-     */
-    private void fitRing(final int i, final long requestId)
-    {
-        if (sequences[i].length < rememberedRequests && requestId >= sequences[i].length)
-        {
-            final long length = Math.min(rememberedRequests, 4 * Long.highestOneBit(requestId));
-            sequences[i] = Arrays.copyOf(sequences[i], (int)length);
         }
     }
 
@@ -227,12 +226,11 @@ public final class SessionTable
             allocate(other.ids.length);
         }
         System.arraycopy(other.ids, 0, ids, 0, ids.length);
-        System.arraycopy(other.lastRequestIds, 0, lastRequestIds, 0, lastRequestIds.length);
         System.arraycopy(other.lastTimesNs, 0, lastTimesNs, 0, lastTimesNs.length);
         System.arraycopy(other.owners, 0, owners, 0, owners.length);
         for (int i = 0; i < sequences.length; i++)
         {
-            sequences[i] = other.sequences[i] == null ? null : other.sequences[i].clone();
+            sequences[i] = other.sequences[i] == null ? null : new SequenceRuns(other.sequences[i]);
         }
         openSessions = other.openSessions;
         lastFound = other.lastFound;
@@ -267,23 +265,21 @@ public final class SessionTable
         SessionsCopy.load(from, this);
     }
 
-    /** Opens a session that already has requests. Returns its bucket. */
-    int restore(final long sessionId, final long lastRequestId, final long timeNs, final long owner)
+    /** Opens a session from a snapshot, and returns its runs for the caller to fill. */
+    SequenceRuns restore(final long sessionId, final long timeNs, final long owner)
     {
         final int i = open(sessionId, timeNs, owner);
-        lastRequestIds[i] = lastRequestId;
-        fitRing(i, lastRequestId);
-        return i;
+        return sequences[i];
     }
 
-    void restoreOwner(final int i, final long owner)
+    SequenceRuns runsAt(final int i)
     {
-        owners[i] = owner;
+        return sequences[i];
     }
 
     long lastRequestIdAt(final int i)
     {
-        return lastRequestIds[i];
+        return sequences[i].lastRequestId();
     }
 
     long lastTimeNsAt(final int i)
@@ -296,20 +292,15 @@ public final class SessionTable
         return owners[i];
     }
 
-    /** The number of sequences retained for the session in a bucket. */
+    /** The number of sequences that the session in a bucket retains even if they form no runs. */
     int rememberedAt(final int i)
     {
-        return (int)Math.min(lastRequestIds[i], rememberedRequests);
+        return (int)Math.min(lastRequestIdAt(i), rememberedRequests);
     }
 
     long sequenceAt(final int i, final long requestId)
     {
-        return sequences[i][(int)requestId & rememberedRequests - 1];
-    }
-
-    void sequenceAt(final int i, final long requestId, final long sequence)
-    {
-        sequences[i][(int)requestId & rememberedRequests - 1] = sequence;
+        return sequences[i].sequenceOf(requestId);
     }
 
     private void beforeChange(final int i)
@@ -329,7 +320,7 @@ public final class SessionTable
             if (ids[i] != FREE)
             {
                 // Use a sum, which ignores order, because the same session can be in different buckets on two members.
-                digest += mix(ids[i] * 31 + mix(lastRequestIds[i] * 31 + mix(lastTimesNs[i] + owners[i])));
+                digest += mix(ids[i] * 31 + mix(lastRequestIdAt(i) * 31 + mix(lastTimesNs[i] + owners[i])));
             }
         }
         return digest;
@@ -375,10 +366,9 @@ public final class SessionTable
         }
         final int i = freeBucket(sessionId);
         ids[i] = sessionId;
-        lastRequestIds[i] = 0;
         lastTimesNs[i] = timeNs;
         owners[i] = owner;
-        sequences[i] = new long[firstRingLength];
+        sequences[i] = new SequenceRuns(firstRingLength, rememberedRequests);
         openSessions++;
         return i;
     }
@@ -402,10 +392,9 @@ public final class SessionTable
         }
         copy = null;
         final long[] oldIds = ids;
-        final long[] oldRequestIds = lastRequestIds;
         final long[] oldTimesNs = lastTimesNs;
         final long[] oldOwners = owners;
-        final long[][] oldSequences = sequences;
+        final SequenceRuns[] oldSequences = sequences;
         allocate(2 * ids.length);
         for (int from = 0; from < oldIds.length; from++)
         {
@@ -413,7 +402,6 @@ public final class SessionTable
             {
                 final int to = freeBucket(oldIds[from]);
                 ids[to] = oldIds[from];
-                lastRequestIds[to] = oldRequestIds[from];
                 lastTimesNs[to] = oldTimesNs[from];
                 owners[to] = oldOwners[from];
                 sequences[to] = oldSequences[from];
@@ -450,7 +438,6 @@ public final class SessionTable
     {
         beforeChange(from);
         ids[to] = ids[from];
-        lastRequestIds[to] = lastRequestIds[from];
         lastTimesNs[to] = lastTimesNs[from];
         owners[to] = owners[from];
         sequences[to] = sequences[from];

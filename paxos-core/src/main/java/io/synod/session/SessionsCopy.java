@@ -6,6 +6,8 @@ import java.nio.ByteBuffer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.protocol.Verify;
+
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
@@ -22,6 +24,10 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  * bits of the field "number of sequences". Its high 32 bits, unless they are 0, are stored as an extra sequence before
  * the oldest one, with the sign bit set. Earlier releases ignore that extra sequence, because they treat a negative
  * sequence as one that is no longer retained.
+ * <p>
+ * If the session's {@link SequenceRuns} reach further back than these sequences, then the id of their first request and
+ * their cells come first, each with the sign bit set. The owner's high bits then follow even if they are 0, because
+ * 1.0.0 takes the last negative sequence for them.
  * <p>
  * The {@linkplain ProducerTable#copy producers} follow the sessions, and are copied in one step. Releases before 0.2.0
  * reject a snapshot with producers as malformed, so they cannot silently lose the producers.
@@ -93,7 +99,16 @@ public final class SessionsCopy
         put(lastRequestId);
         put(table.lastTimeNsAt(bucket));
         put(countAt(bucket) | table.ownerAt(bucket) << Integer.SIZE);
-        if (upperOwnerAt(bucket) != 0)
+        if (hasOlderRuns(bucket))
+        {
+            final SequenceRuns runs = table.runsAt(bucket);
+            put(Long.MIN_VALUE | runs.firstRequestId());
+            for (int i = 0; i < runs.cellCount(); i++)
+            {
+                put(Long.MIN_VALUE | runs.cell(i));
+            }
+        }
+        if (upperOwnerAt(bucket) != 0 || hasOlderRuns(bucket))
         {
             put(Long.MIN_VALUE | upperOwnerAt(bucket));
         }
@@ -105,7 +120,13 @@ public final class SessionsCopy
 
     private int countAt(final int bucket)
     {
-        return table.rememberedAt(bucket) + (upperOwnerAt(bucket) == 0 ? 0 : 1);
+        final int ownerCount = upperOwnerAt(bucket) == 0 ? 0 : 1;
+        return table.rememberedAt(bucket) + (hasOlderRuns(bucket) ? 2 + table.runsAt(bucket).cellCount() : ownerCount);
+    }
+
+    private boolean hasOlderRuns(final int bucket)
+    {
+        return table.runsAt(bucket).firstRequestId() <= table.lastRequestIdAt(bucket) - table.rememberedAt(bucket);
     }
 
     private long upperOwnerAt(final int bucket)
@@ -113,8 +134,8 @@ public final class SessionsCopy
         return table.ownerAt(bucket) >>> Integer.SIZE;
     }
 
-    /** Whether a stored sequence is really the upper half of the session's owner. */
-    private static boolean isUpperOwner(final long sequence)
+    /** Whether a stored sequence is really a part of the runs, or the upper half of the session's owner. */
+    private static boolean isExtra(final long sequence)
     {
         return sequence < 0;
     }
@@ -133,25 +154,70 @@ public final class SessionsCopy
         {
             final long lastRequestId = from.getLong(at + 8, LITTLE_ENDIAN);
             final long countAndOwner = from.getLong(at + 24, LITTLE_ENDIAN);
-            final int bucket = into.restore(from.getLong(at, LITTLE_ENDIAN), lastRequestId,
-                from.getLong(at + 16, LITTLE_ENDIAN), countAndOwner >>> Integer.SIZE);
-            final int count = (int)countAndOwner;
-            at += HEAD_LENGTH;
-            // If this table retains fewer requests per session than the copy contains, it keeps the latest ones.
-            for (long requestId = lastRequestId - count + 1; requestId <= lastRequestId; requestId++)
+            final int first = at + HEAD_LENGTH;
+            final int end = first + (int)countAndOwner * Long.BYTES;
+            int extrasEnd = first;
+            while (extrasEnd < end && isExtra(from.getLong(extrasEnd, LITTLE_ENDIAN)))
             {
-                final long sequence = from.getLong(at, LITTLE_ENDIAN);
-                if (isUpperOwner(sequence))
-                {
-                    into.restoreOwner(bucket, sequence << Integer.SIZE | countAndOwner >>> Integer.SIZE);
-                }
-                else
-                {
-                    into.sequenceAt(bucket, requestId, sequence);
-                }
-                at += Long.BYTES;
+                extrasEnd += Long.BYTES;
             }
+            final long upperOwner = extrasEnd == first ? 0 : from.getLong(extrasEnd - Long.BYTES, LITTLE_ENDIAN);
+            final SequenceRuns runs = into.restore(from.getLong(at, LITTLE_ENDIAN),
+                from.getLong(at + 16, LITTLE_ENDIAN), upperOwner << Integer.SIZE | countAndOwner >>> Integer.SIZE);
+            if (extrasEnd - first > Long.BYTES)
+            {
+                loadRuns(from, first, extrasEnd - Long.BYTES, runs);
+            }
+            else
+            {
+                runs.restartAt(lastRequestId + 1 - (end - extrasEnd) / Long.BYTES);
+                loadSequences(from, extrasEnd, end, runs);
+            }
+            Verify.that(runs.lastRequestId() == lastRequestId, "a snapshot's runs end at the session's last request",
+                runs.lastRequestId(), lastRequestId);
+            at = end;
         }
         into.producers().load(from, at);
+    }
+
+    private static void loadRuns(final DirectBuffer from, final int first, final int end, final SequenceRuns into)
+    {
+        into.restartAt(withoutMark(from, first));
+        long sequence = 0;
+        for (int at = first + Long.BYTES; at < end; at += Long.BYTES)
+        {
+            final long cell = withoutMark(from, at);
+            if (cell > 0)
+            {
+                sequence = cell;
+                into.add(sequence, 1);
+            }
+            else
+            {
+                into.add(sequence + 1, -cell - 1);
+            }
+        }
+    }
+
+    /** Reads a number whose sign bit was set. The next bit has its real sign. */
+    private static long withoutMark(final DirectBuffer from, final int at)
+    {
+        return from.getLong(at, LITTLE_ENDIAN) << 1 >> 1;
+    }
+
+    private static void loadSequences(final DirectBuffer from, final int first, final int end, final SequenceRuns into)
+    {
+        for (int at = first; at < end; at += Long.BYTES)
+        {
+            final long sequence = from.getLong(at, LITTLE_ENDIAN);
+            if (sequence > 0)
+            {
+                into.add(sequence, 1);
+            }
+            else
+            {
+                into.restartAt(into.lastRequestId() + 2);
+            }
+        }
     }
 }

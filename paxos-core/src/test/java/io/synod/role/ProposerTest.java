@@ -112,15 +112,15 @@ final class ProposerTest
     }
 
     @Test
-    void aRequestThatIsForgottenIsNeverAppendedAgain()
+    void aRequestFromFarBackIsNeverAppendedAgain()
     {
         for (long request = 1; request <= 6; request++)
         {
             assertEquals(request, offer(request));
             close();
         }
-        assertEquals(Proposal.REQUEST_FORGOTTEN, offer(2));
-        assertEquals(3, offer(3));
+        assertEquals(2, offer(2));
+        assertFalse(proposer.isOpen());
     }
 
     @Test

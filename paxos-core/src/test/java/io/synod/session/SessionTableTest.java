@@ -64,10 +64,21 @@ final class SessionTableTest
         table.onEntry(Entries.sessionOpen(1, BALLOT));
         for (long request = 1; request <= REMEMBERED + 1; request++)
         {
-            table.onCommand(1, request, 100 + request, 0);
+            table.onCommand(1, request, 100 * request, 0);
         }
         assertEquals(Proposal.REQUEST_FORGOTTEN, table.lookUp(1, 1));
-        assertEquals(102, table.lookUp(1, 2));
+        assertEquals(200, table.lookUp(1, 2));
+    }
+
+    @Test
+    void aRunIsRememberedHoweverLongItIs()
+    {
+        table.onEntry(Entries.sessionOpen(1, BALLOT));
+        table.onCommands(1, 1, 101, 100 * REMEMBERED, 0);
+        table.onCommand(1, 100 * REMEMBERED + 1, 9000, 0);
+
+        assertEquals(101, table.lookUp(1, 1));
+        assertEquals(100 * REMEMBERED - 1, table.restOfRun(1, 2));
     }
 
     @Test
@@ -286,7 +297,9 @@ final class SessionTableTest
             final int last = sequences == null ? 0 : sequences.size();
             for (long request = last - REMEMBERED - 2L; request <= last + 2; request++)
             {
-                assertEquals(expected(sequences, request), table.lookUp(id, request));
+                final long found = table.lookUp(id, request);
+                final boolean isOld = request >= 1 && request <= last - REMEMBERED;
+                assertEquals(isOld && found < 0 ? Proposal.REQUEST_FORGOTTEN : expected(sequences, request), found);
             }
         }
 
@@ -305,7 +318,7 @@ final class SessionTableTest
             {
                 return 0;
             }
-            return request <= last - REMEMBERED ? Proposal.REQUEST_FORGOTTEN : sequences.get((int)request - 1);
+            return sequences.get((int)request - 1);
         }
     }
 }

@@ -87,17 +87,43 @@ final class SessionsCopyTest
     }
 
     @Test
+    void keepsLongRunsInAFormThatEarlierReleasesSkip()
+    {
+        table.onEntry(Entries.sessionOpen(1, BALLOT));
+        table.onCommands(1, 1, 101, 50, 0);
+        table.onCommand(1, 51, 900, 0);
+        final SessionsCopy copy = table.startCopy();
+        assertTrue(copy.step());
+        final SessionTable loaded = new SessionTable(MAX_SESSIONS, REMEMBERED);
+        loaded.load(copy.buffer());
+
+        assertEquals(101, loaded.lookUp(1, 1));
+        assertEquals(900, loaded.lookUp(1, 51));
+        assertEquals(table.digest(), loaded.digest());
+        final long mark = Long.MIN_VALUE;
+        final List<Long> stored = new ArrayList<>();
+        for (int i = 4; i < 4 + copy.buffer().getInt(3 * Long.BYTES); i++)
+        {
+            stored.add(copy.buffer().getLong(i * Long.BYTES));
+        }
+        assertEquals(List.of(mark | 1, mark | 101, -50L, mark | 900, mark, 148L, 149L, 150L, 900L), stored);
+    }
+
+    @Test
     void aTableThatRemembersMoreDoesNotTakeForgottenRequestsForNewOnes()
     {
         table.onEntry(Entries.sessionOpen(1, BALLOT));
-        table.onEntry(Entries.batch(2, BALLOT, 1, 1, 1, 2, 3, 4, 5, 6));
+        for (long request = 1; request <= 6; request++)
+        {
+            table.onCommand(1, request, 10 * request, 0);
+        }
         final SessionsCopy copy = table.startCopy();
         assertTrue(copy.step());
         final SessionTable larger = new SessionTable(MAX_SESSIONS, 2 * REMEMBERED);
         larger.load(copy.buffer());
 
         assertEquals(Proposal.REQUEST_FORGOTTEN, larger.lookUp(1, 2));
-        assertEquals(3, larger.lookUp(1, 3));
+        assertEquals(30, larger.lookUp(1, 3));
         assertEquals(0, larger.lookUp(1, 7));
     }
 

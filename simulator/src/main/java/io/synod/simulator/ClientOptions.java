@@ -62,6 +62,12 @@ public record ClientOptions(
             1, pauseNs, window, subscribers, sessionTimeoutNs, 1024, maxPartLength, streamLength, spoilt, faults);
     }
 
+    ClientOptions withWindow(final int requests)
+    {
+        return new ClientOptions(appenders, pauseNs, requests, subscribers, sessionTimeoutNs, maxConnections,
+            maxPartLength, streamLength, spoilt, faults);
+    }
+
     ClientOptions none()
     {
         return new ClientOptions(

@@ -32,7 +32,10 @@ public enum Scenario
     /** All faults, with producers and atomic appends: {@link ProducersRun}. */
     PRODUCERS(11, 4),
     /** State machines block, fall behind and diverge: {@link MachineFaultsRun}. */
-    MACHINES(43, 7);
+    MACHINES(43, 7),
+
+    /** All faults, with many requests in flight: {@link WideWindowsRun}. */
+    WIDE_WINDOWS(13, 2);
 
     private final int seedsPerRun;
     private final int remainder;
@@ -70,6 +73,7 @@ public enum Scenario
             case RESTARTS -> RestartsRun.run(seed, lines);
             case PRODUCERS -> ProducersRun.run(seed, lines);
             case MACHINES -> MachineFaultsRun.run(seed, lines);
+            case WIDE_WINDOWS -> WideWindowsRun.run(seed, lines);
         };
     }
 

@@ -57,10 +57,11 @@ final class SimClient extends SimPolled implements AckHandler
         requests.clear();
         links = clients.newLinks(random);
         final int maxLength = options.limits().maxCommandLength();
-        final int windowBytes = maxLength > MAX_SHORT_LENGTH ?
-            BitUtil.findNextPositivePowerOfTwo(WINDOW_REQUESTS * maxLength) : random.pick(64, 256);
+        final int requests = Math.max(WINDOW_REQUESTS, BitUtil.findNextPositivePowerOfTwo(options.clients().window()));
+        final int windowBytes = maxLength > MAX_SHORT_LENGTH || requests > WINDOW_REQUESTS ?
+            BitUtil.findNextPositivePowerOfTwo(requests * maxLength) : random.pick(64, 256);
         core = new ClientCore(
-            links, clients.times(), Members.NOBODY, WINDOW_REQUESTS, windowBytes, maxLength, random.nextLong());
+            links, clients.times(), Members.NOBODY, requests, windowBytes, maxLength, random.nextLong());
         core.wantSession();
         links.deliverRepliesTo(core);
         sessionBefore = 0;
@@ -101,7 +102,11 @@ final class SimClient extends SimPolled implements AckHandler
         if (!isDone && !isClosing && core.inFlight() < options.clients().window() &&
             (!clients.areRare || random.chance(RARE_OFFERS)))
         {
-            offer();
+            final int window = options.clients().window();
+            for (int burst = window > WINDOW_REQUESTS ? random.between(1, window / 2) : 1; burst > 0; burst--)
+            {
+                offer();
+            }
         }
         if (!isDone && random.chance(core.inFlight() == 0 ? 0.02 : 0.001))
         {

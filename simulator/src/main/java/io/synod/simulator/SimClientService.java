@@ -108,6 +108,12 @@ final class SimClientService implements ResponseLinks, Feeds
         }
 
         @Override
+        public boolean hasWideWindows()
+        {
+            return true;
+        }
+
+        @Override
         public long sessionOwner()
         {
             return SimOwners.hasCredentials(options) ? Long.MAX_VALUE - memberId : 0;

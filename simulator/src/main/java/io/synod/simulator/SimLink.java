@@ -8,6 +8,7 @@ import org.agrona.DirectBuffer;
 import io.synod.codecs.client.AppendAtomicDecoder;
 import io.synod.codecs.client.AppendBatchDecoder;
 import io.synod.codecs.client.AppendDecoder;
+import io.synod.codecs.client.AppendWideDecoder;
 import io.synod.codecs.client.ClientHeaderDecoder;
 import io.synod.simulator.check.ClientChecker;
 import io.synod.simulator.check.Violation;
@@ -106,11 +107,14 @@ final class SimLink extends SimPart
     {
         final int templateId = header.wrap(head, 0).templateId();
         final boolean isAlone = templateId == AppendDecoder.TEMPLATE_ID;
-        if (!isAlone && templateId != AppendBatchDecoder.TEMPLATE_ID && templateId != AppendAtomicDecoder.TEMPLATE_ID)
+        final boolean isWide = templateId == AppendWideDecoder.TEMPLATE_ID;
+        if (!isAlone && !isWide && templateId != AppendBatchDecoder.TEMPLATE_ID &&
+            templateId != AppendAtomicDecoder.TEMPLATE_ID)
         {
             return;
         }
-        final int at = headLength - BODY_HEADER_LENGTH - AppendDecoder.BLOCK_LENGTH;
+        final int at =
+            headLength - BODY_HEADER_LENGTH - (isWide ? AppendWideDecoder.BLOCK_LENGTH : AppendDecoder.BLOCK_LENGTH);
         final long sessionId = head.getLong(at + AppendDecoder.sessionIdEncodingOffset());
         final long requestId = head.getLong(at + AppendDecoder.requestIdEncodingOffset());
         int from = bodyOffset;

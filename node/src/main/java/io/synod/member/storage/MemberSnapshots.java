@@ -82,7 +82,8 @@ public final class MemberSnapshots implements AutoCloseable
     private long longestSessions()
     {
         final Limits limits = config.replica().limits();
-        return limits.maxSessions() * (SESSION_LENGTH + (long)limits.rememberedRequests() * Long.BYTES);
+        // A session's sequences are stored once for older releases, and once as runs.
+        return limits.maxSessions() * (SESSION_LENGTH + (2L * limits.rememberedRequests() + 2) * Long.BYTES);
     }
 
     /** Size of the disk; {@link RetentionConfig#ALL} if that is not known. */

@@ -47,6 +47,8 @@ final class StateDigest
         "MemoryJournal.open", "MemoryJournal.checksum", "MemoryJournal.last",
         // A shortcut to where a session was found last: checked before it is used.
         "SessionTable.lastFound",
+        "SequenceRuns.found",
+        "SequenceRuns.foundRequestId",
         // The sum of the lengths of the records up to it, which are all in the digest.
         "MemoryRecord.endPosition");
 

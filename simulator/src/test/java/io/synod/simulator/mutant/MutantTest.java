@@ -17,6 +17,7 @@ import io.synod.simulator.ProducersRun;
 import io.synod.simulator.RetentionRun;
 import io.synod.simulator.SimRun;
 import io.synod.simulator.WideAreaRun;
+import io.synod.simulator.WideWindowsRun;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -53,6 +54,7 @@ class MutantTest
             MutantGroup.of(MachineSeeds.class, ReplyMutants.ALL, WORST_LIMIT).median(MEDIAN_LIMIT),
             MutantGroup.of(MachineLeaseSeeds.class, List.of(ReadMutants.EARLY_LEADER), WORST_LIMIT)
                 .median(RARE_MEDIAN_LIMIT),
+            MutantGroup.of(WideWindowsRun.class, WindowMutants.ALL, WORST_LIMIT),
             MutantGroup.of(WideAreaRun.class, WideAreaMutants.ALL, WORST_LIMIT).median(MEDIAN_LIMIT),
             MutantGroup.of(WideAreaRun.class, WideAreaMutants.RARE, WORST_LIMIT),
             MutantGroup.of(ManyLogsRun.class, IdleMutants.ALL, WORST_LIMIT).median(MEDIAN_LIMIT),

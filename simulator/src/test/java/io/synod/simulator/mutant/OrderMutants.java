@@ -20,15 +20,15 @@ final class OrderMutants
             "        chainSessions.copyFrom(decidedSessions);\n",
             ""),
         Mutant.of("A retry is answered with another request's sequence", "5, I14; history 28",
-            "session/SessionTable.java",
-            "other.sequences[i].clone()",
-            "(sequences[i] == null ? other.sequences[i] : sequences[i]).clone()"),
+            "session/SequenceRuns.java",
+            "return at(found) + requestId - foundRequestId;",
+            "return at(found);"),
         Mutant.of("A gap in a session's requests is accepted", "5, I12", "session/SessionTable.java",
             "        if (requestId == last + 1)\n",
             "        if (requestId > last)\n")
             .and(
-                "            requestId == lastRequestIds[i] + 1, ",
-                "            requestId > lastRequestIds[i], "),
+                "            requestId == lastRequestIdAt(i) + 1, ",
+                "            requestId > lastRequestIdAt(i), "),
         Mutant.of("An expired session continues", "5, I12; history 31", "session/SessionTable.java",
             "            case EntryKind.SESSION_CLOSE ->\n" +
                 "                close(BatchDescriptor.sessionId(entry.buffer(), entry.offset()), entry.timeNs());\n",

@@ -7,6 +7,7 @@ import org.agrona.collections.Long2LongHashMap;
 import io.synod.codecs.client.AppendAtomicDecoder;
 import io.synod.codecs.client.AppendBatchDecoder;
 import io.synod.codecs.client.AppendDecoder;
+import io.synod.codecs.client.AppendWideDecoder;
 import io.synod.codecs.client.BodyDecoder;
 import io.synod.protocol.CommandList;
 import io.synod.transport.FrameError;
@@ -35,6 +36,7 @@ final class AppendReader
     private final AppendDecoder append = new AppendDecoder();
     private final AppendBatchDecoder batch = new AppendBatchDecoder();
     private final AppendAtomicDecoder atomic = new AppendAtomicDecoder();
+    private final AppendWideDecoder wide = new AppendWideDecoder();
     /** For each connection, the first request of a batch for which the inbox had no capacity. */
     private final Long2LongHashMap retainedRequests = new Long2LongHashMap(NOTHING);
     private final RequestInbox inbox;
@@ -51,7 +53,7 @@ final class AppendReader
     static boolean isAppend(final int templateId)
     {
         return templateId == AppendDecoder.TEMPLATE_ID || templateId == AppendBatchDecoder.TEMPLATE_ID ||
-            templateId == AppendAtomicDecoder.TEMPLATE_ID;
+            templateId == AppendAtomicDecoder.TEMPLATE_ID || templateId == AppendWideDecoder.TEMPLATE_ID;
     }
 
     /** Whether all commands of the last frame were accepted. If not, the frame must be passed again. */
@@ -79,6 +81,7 @@ final class AppendReader
             atomic.wrap(buffer, frame.blockOffset(), frame.blockLength(), frame.version());
             return readAtomic(connectionId, buffer, from, frame.bodyLength());
         }
+        // AppendWide begins with the same fields.
         batch.wrap(buffer, frame.blockOffset(), frame.blockLength(), frame.version());
         final int count = CommandList.count(buffer, from, frame.bodyLength());
         if (count == 0)
@@ -86,13 +89,26 @@ final class AppendReader
             return FrameError.MALFORMED_BODY;
         }
         final FrameError refusal = ClientRules.checkRequest(batch.sessionId(), batch.requestId() + count - 1);
-        if (refusal == FrameError.NONE && ClientRules.isId(batch.requestId()))
+        if (refusal != FrameError.NONE || !ClientRules.isId(batch.requestId()))
         {
-            isTaken =
-                takeAll(connectionId, retainedWithin(connectionId, count), buffer, from, from + frame.bodyLength());
-            return refusal;
+            return refusal == FrameError.NONE ? FrameError.REQUEST_ID : refusal;
         }
-        return refusal == FrameError.NONE ? FrameError.REQUEST_ID : refusal;
+        final long retained = retainedWithin(connectionId, count);
+        if (frame.templateId() == AppendWideDecoder.TEMPLATE_ID)
+        {
+            final long oldest =
+                wide.wrap(buffer, frame.blockOffset(), frame.blockLength(), frame.version()).oldestRequestId();
+            if (!ClientRules.isId(oldest) || oldest > batch.requestId())
+            {
+                return FrameError.REQUEST_ID;
+            }
+            if (!inbox.onAppendWide(connectionId, batch.sessionId(), oldest, count))
+            {
+                return FrameError.NONE;
+            }
+        }
+        isTaken = takeAll(connectionId, retained, buffer, from, from + frame.bodyLength());
+        return FrameError.NONE;
     }
 
     private FrameError readAtomic(final long connectionId, final DirectBuffer buffer, final int from, final int length)

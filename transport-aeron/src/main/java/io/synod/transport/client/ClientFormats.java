@@ -9,6 +9,7 @@ import io.synod.codecs.client.AnswersLostDecoder;
 import io.synod.codecs.client.AppendAtomicDecoder;
 import io.synod.codecs.client.AppendBatchDecoder;
 import io.synod.codecs.client.AppendDecoder;
+import io.synod.codecs.client.AppendWideDecoder;
 import io.synod.codecs.client.AskAnswersDecoder;
 import io.synod.codecs.client.AskBackupDecoder;
 import io.synod.codecs.client.AskMachineDecoder;
@@ -74,6 +75,7 @@ final class ClientFormats
         .with(AskStatusDecoder.TEMPLATE_ID, AskStatusDecoder.BLOCK_LENGTH)
         .withBody(AppendBatchDecoder.TEMPLATE_ID, AppendBatchDecoder.BLOCK_LENGTH)
         .withBody(AppendAtomicDecoder.TEMPLATE_ID, AppendAtomicDecoder.BLOCK_LENGTH)
+        .withBody(AppendWideDecoder.TEMPLATE_ID, AppendWideDecoder.BLOCK_LENGTH)
         .withBody(OpenProducerDecoder.TEMPLATE_ID, OpenProducerDecoder.BLOCK_LENGTH)
         .withBody(SavePositionDecoder.TEMPLATE_ID, SavePositionDecoder.BLOCK_LENGTH)
         .withBody(AskPositionDecoder.TEMPLATE_ID, AskPositionDecoder.BLOCK_LENGTH)
@@ -91,6 +93,8 @@ final class ClientFormats
         .with(MemberStateDecoder.TEMPLATE_ID, MemberStateDecoder.BLOCK_LENGTH)
         .grownAt(MemberStateDecoder.TEMPLATE_ID, MemberStateDecoder.formationSinceVersion(),
             MemberStateDecoder.formationEncodingOffset())
+        .grownAt(MemberStateDecoder.TEMPLATE_ID, MemberStateDecoder.wideWindowSinceVersion(),
+            MemberStateDecoder.wideWindowEncodingOffset())
         .with(SessionOpenedDecoder.TEMPLATE_ID, SessionOpenedDecoder.BLOCK_LENGTH)
         .withBody(ProducerOpenedDecoder.TEMPLATE_ID, ProducerOpenedDecoder.BLOCK_LENGTH)
         .withGroup(AcksDecoder.TEMPLATE_ID, AcksDecoder.BLOCK_LENGTH,

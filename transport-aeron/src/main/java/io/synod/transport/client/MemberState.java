@@ -18,6 +18,7 @@ public final class MemberState
     private long sessionTimeoutNs;
     private int maxCommandLength;
     private int maxInFlight;
+    private int wideWindow;
     private boolean isJournalFull;
     private int refusal;
     private long formation;
@@ -104,6 +105,18 @@ public final class MemberState
     public int maxInFlight()
     {
         return maxInFlight;
+    }
+
+    public MemberState wideWindow(final int requests)
+    {
+        wideWindow = requests;
+        return this;
+    }
+
+    /** The maximum number of requests in flight with {@link RequestOutbox#sendAppendWide}; 0 if it may not be used. */
+    public int wideWindow()
+    {
+        return wideWindow;
     }
 
     public boolean isJournalFull()

@@ -153,6 +153,7 @@ public final class ReplyAdapter extends CountedFrames
             .log(memberState.durability(), memberState.decidedSequence(), memberState.isJournalFull() == 1)
             .refusal(memberState.refusal())
             .formation(frame.version() == 0 ? 0 : memberState.formation())
+            .wideWindow(Math.max(0, memberState.wideWindow()))
             .knowsPositions(frame.version() != 0)
             .knowsProducers(frame.version() >= MemberState.PRODUCERS_SINCE_VERSION);
         inbox.onMemberState(memberId, state);

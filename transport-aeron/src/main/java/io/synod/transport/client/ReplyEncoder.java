@@ -110,7 +110,8 @@ public final class ReplyEncoder implements ReplyOutbox
             .maxInFlight(state.maxInFlight())
             .isJournalFull(flag(state.isJournalFull()))
             .refusal(state.refusal())
-            .formation(state.formation());
+            .formation(state.formation())
+            .wideWindow(state.wideWindow());
         return head.send(MemberStateEncoder.TEMPLATE_ID, MemberStateEncoder.BLOCK_LENGTH, memberState.limit());
     }
 

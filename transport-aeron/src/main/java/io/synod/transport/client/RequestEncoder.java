@@ -9,6 +9,7 @@ import io.synod.codecs.client.ActivateVersionsEncoder;
 import io.synod.codecs.client.AppendAtomicEncoder;
 import io.synod.codecs.client.AppendBatchEncoder;
 import io.synod.codecs.client.AppendEncoder;
+import io.synod.codecs.client.AppendWideEncoder;
 import io.synod.codecs.client.AskAnswersEncoder;
 import io.synod.codecs.client.AskBackupEncoder;
 import io.synod.codecs.client.AskMachineEncoder;
@@ -50,6 +51,7 @@ public final class RequestEncoder implements RequestOutbox
     private final AppendEncoder append = new AppendEncoder();
     private final AppendBatchEncoder appendBatch = new AppendBatchEncoder();
     private final AppendAtomicEncoder appendAtomic = new AppendAtomicEncoder();
+    private final AppendWideEncoder appendWide = new AppendWideEncoder();
     private final OpenProducerEncoder openProducer = new OpenProducerEncoder();
     private final CloseSessionEncoder closeSession = new CloseSessionEncoder();
     private final AskAnswersEncoder askAnswers = new AskAnswersEncoder();
@@ -157,6 +159,22 @@ public final class RequestEncoder implements RequestOutbox
             .requestId(requestId);
         return head.sendWithBody(
             AppendAtomicEncoder.TEMPLATE_ID, AppendAtomicEncoder.BLOCK_LENGTH, list, offset, length);
+    }
+
+    @Override
+    public boolean sendAppendWide(
+        final long sessionId,
+        final long requestId,
+        final long oldestRequestId,
+        final DirectBuffer list,
+        final int offset,
+        final int length)
+    {
+        appendWide.wrap(buffer, ClientHead.BLOCK)
+            .sessionId(sessionId)
+            .requestId(requestId)
+            .oldestRequestId(oldestRequestId);
+        return head.sendWithBody(AppendWideEncoder.TEMPLATE_ID, AppendWideEncoder.BLOCK_LENGTH, list, offset, length);
     }
 
     @Override

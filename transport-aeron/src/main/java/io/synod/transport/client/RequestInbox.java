@@ -59,6 +59,13 @@ public interface RequestInbox
     boolean onAppendAtomic(
         long connectionId, long sessionId, long requestId, DirectBuffer list, int offset, int length);
 
+    /**
+     * Precedes the {@code count} commands of a {@link RequestOutbox#sendAppendWide}.
+     *
+     * @return whether to pass them to {@link #onAppend}. If not, they are dropped.
+     */
+    boolean onAppendWide(long connectionId, long sessionId, long oldestRequestId, int count);
+
     void onOpenProducer(long connectionId, long nonce, ProducerClaim claim);
 
     void onCloseSession(long connectionId, long sessionId);

@@ -47,6 +47,13 @@ public interface RequestOutbox
      */
     boolean sendAppendAtomic(long sessionId, long requestId, DirectBuffer list, int offset, int length);
 
+    /**
+     * As {@link #sendAppendBatch}, for requests beyond {@link MemberState#maxInFlight}, if the leader has a
+     * {@link MemberState#wideWindow}. It drops them if they could make it forget the sequence of the oldest request.
+     */
+    boolean sendAppendWide(
+        long sessionId, long requestId, long oldestRequestId, DirectBuffer list, int offset, int length);
+
     /** Asks for a new session under a producer's name. */
     boolean sendOpenProducer(long nonce, ProducerClaim claim);
 

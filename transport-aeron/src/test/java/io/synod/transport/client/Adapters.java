@@ -4,6 +4,7 @@ package io.synod.transport.client;
 import org.agrona.DirectBuffer;
 
 import io.synod.codecs.client.ActivateVersionsDecoder;
+import io.synod.codecs.client.AppendWideDecoder;
 import io.synod.codecs.client.CreditDecoder;
 import io.synod.codecs.client.OpenProducerDecoder;
 import io.synod.codecs.client.SkipDecoder;
@@ -39,7 +40,7 @@ final class Adapters
             return commands.onFrame(buffer, offset, length) && commands.count(FrameError.NONE) > accepted;
         }
         final boolean isLaterRequest = templateId == ActivateVersionsDecoder.TEMPLATE_ID ||
-            templateId == SkipDecoder.TEMPLATE_ID ||
+            templateId == SkipDecoder.TEMPLATE_ID || templateId == AppendWideDecoder.TEMPLATE_ID ||
             templateId >= CreditDecoder.TEMPLATE_ID && templateId <= OpenProducerDecoder.TEMPLATE_ID;
         if (templateId >= FIRST_ANSWER && !isLaterRequest)
         {

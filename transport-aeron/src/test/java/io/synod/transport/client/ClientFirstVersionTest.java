@@ -68,10 +68,22 @@ class ClientFirstVersionTest
         isReadAsToday(message, 4);
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void messageOfVersion5IsReadAsToday(final ClientMessage message) throws IOException
+    {
+        isReadAsToday(message, 5);
+    }
+
     /** What an earlier version does not say is empty, or 0. */
     private static String asOf(final int version, final String today)
     {
-        final String undeclared = today.replaceAll("((featureLevel|undeclaredReaders)=.)[^]]*", "$10")
+        final String narrow = today.replaceFirst("wideWindow=[0-9]+", "wideWindow=0");
+        if (version == 5)
+        {
+            return narrow;
+        }
+        final String undeclared = narrow.replaceAll("((featureLevel|undeclaredReaders)=.)[^]]*", "$10")
             .replaceAll("(isSealed=.)true", "$1false");
         if (version == 4)
         {

@@ -7,6 +7,7 @@ import java.util.Map;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.protocol.CommandList;
 import io.synod.protocol.Entry;
 import io.synod.transport.Calls;
 
@@ -36,6 +37,9 @@ final class ClientLoopback
                     said[0], said[1], said[2], version);
                 case "sendAppendBatch" ->
                     append(inbox, (long)said[0], (long)said[1], (DirectBuffer)said[2], (int)said[3], (int)said[4]);
+                case "sendAppendWide" -> !inbox.onAppendWide(ClientFrames.CONNECTION, (long)said[0], (long)said[2],
+                    CommandList.count((DirectBuffer)said[3], (int)said[4], (int)said[5])) ||
+                    append(inbox, (long)said[0], (long)said[1], (DirectBuffer)said[3], (int)said[4], (int)said[5]);
                 default -> Calls.pass(method, Inboxes.class, inbox, ClientFrames.CONNECTION, said);
             }),
             Calls.to(ReplyOutbox.class, answers),

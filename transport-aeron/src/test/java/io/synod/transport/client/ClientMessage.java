@@ -29,6 +29,7 @@ enum ClientMessage
     APPEND_EMPTY,
     APPEND_BATCH,
     APPEND_ATOMIC,
+    APPEND_WIDE,
     OPEN_PRODUCER,
     CLOSE_SESSION,
     ASK_ANSWERS,
@@ -167,6 +168,7 @@ enum ClientMessage
         return switch (this)
         {
             case APPEND_ATOMIC -> to.requests().sendAppendAtomic(SESSION, 44, new UnsafeBuffer(BATCH), 1, 20);
+            case APPEND_WIDE -> to.requests().sendAppendWide(SESSION, 44, 3, new UnsafeBuffer(BATCH), 1, 20);
             case OPEN_PRODUCER -> to.requests().sendOpenProducer(
                 NONCE, new ProducerClaim("billing", ProducerClaim.Mode.RESUME, 3, -77, 40, 1L << 49));
             case PRODUCER_OPENED -> to.answers().sendProducerOpened(NONCE, SESSION, 3, producer());
@@ -218,7 +220,8 @@ enum ClientMessage
 
     static MemberState state()
     {
-        return new MemberState().leader(BALLOT, true).limits(10_000_000_000L, 1 << 20, 256).log(1, 1002, false);
+        return new MemberState().leader(BALLOT, true).limits(10_000_000_000L, 1 << 20, 256).log(1, 1002, false)
+            .wideWindow(2048);
     }
 
     private static MemberState refusingState()

@@ -115,6 +115,17 @@ final class RangeInboxes implements Inboxes
     }
 
     @Override
+    public boolean onAppendWide(
+        final long connectionId, final long sessionId, final long oldestRequestId, final int count)
+    {
+        from(connectionId);
+        isId(sessionId);
+        isId(oldestRequestId);
+        that(count > 0);
+        return true;
+    }
+
+    @Override
     public boolean onAppendAtomic(
         final long connectionId,
         final long sessionId,
