@@ -15,13 +15,13 @@ import org.objectweb.asm.Opcodes;
 /**
  * A build step that keeps HotSpot's C2 from inlining all but the small methods in a directory of classes. It appends
  * unreachable instructions to a method until that is too long to be inlined. So these classes compile as they would
- * with {@code -XX:FreqInlineSize=50}, in any JVM, and no other class is affected. The classes also work without this
+ * with {@code -XX:FreqInlineSize=120}, in any JVM, and no other class is affected. The classes also work without this
  * step. The reasons are in {@code docs/internals/design-decisions.md}.
  */
 public final class LimitInlining extends ClassVisitor
 {
     /** Methods up to this length in bytes stay as they are. */
-    private static final int SMALL_LENGTH = 50;
+    private static final int SMALL_LENGTH = 120;
     /** The default of {@code FreqInlineSize}: C2 inlines no longer method. */
     private static final int INLINED_LENGTH = 325;
 

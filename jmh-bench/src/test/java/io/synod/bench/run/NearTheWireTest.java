@@ -23,8 +23,8 @@ final class NearTheWireTest
 {
     /** Of bare Aeron's, in such short runs in a slow hour; in others Synod is ahead. */
     private static final double USUAL_RATE = 1.0;
-    /** With the JVM's default inlining, once the JIT compilers are idle. */
-    private static final double USUAL_P50 = 2.2;
+    /** With full inlining, once the JIT compilers are idle. */
+    private static final double USUAL_P50 = 1.8;
 
     private static final int SECONDS = 4;
     /** Who has become slower is so each time. An hour in which the host gives little may pass. */
@@ -56,7 +56,8 @@ final class NearTheWireTest
         {
             assertTrue(ratios.size() < TRIES, () -> metric + " relative to bare Aeron: " + ratios);
             final Results results = Fixtures.measure(directory.resolve(command + ratios.size()), command,
-                "--against=aeron", "--payload=" + size, "--seconds=" + SECONDS);
+                "--against=aeron", "--payload=" + size, "--seconds=" + SECONDS, "--jvm=-Xms256m",
+                "--jvm=-XX:+AlwaysPreTouch", "--jvm=-XX:+UseParallelGC", "--jvm=-XX:FreqInlineSize=400");
             final Case row = results.cases().get(0);
             ratios.add(results.median(metric, row, "synod") / results.median(metric, row, "aeron"));
         }
