@@ -8,7 +8,9 @@ import java.util.function.IntUnaryOperator;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.ControlledMessageHandler;
+import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.ReplicatedStateMachine;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Role;
 import io.synod.replica.Replica;
@@ -21,14 +23,16 @@ import io.synod.transport.PeerIdentity;
 import io.synod.transport.SampleChannel;
 import io.synod.transport.SkipChannel;
 import io.synod.transport.VersionChannel;
+import io.synod.transport.client.AnswerLimits;
 import io.synod.transport.client.MachineMethod;
 
 /**
  * The replica thread's part of running a state machine: sends the machine's replies and digests, passes queries to it,
  * and appends an empty entry (a <i>tick</i>) when one of its timers is due.
  */
-public final class MachineBridge
+public final class MachineBridge implements MachinePort
 {
+    private static final DirectBuffer EMPTY = new UnsafeBuffer(new byte[0]);
     private static final long TICK_INTERVAL_NS = 10_000_000L;
 
     private final ApplierMailbox mailbox;
@@ -51,6 +55,9 @@ public final class MachineBridge
     /** Whether the last reply was left in the outbox, because its client's queue is full. */
     private boolean isClientFull;
     private boolean isMemberReady = true;
+    /** Whether this step ends by waking the applier. */
+    private boolean isWakeUpDue;
+    private boolean hasPassedQueries;
     private long tickedNs;
     private long tickedBallot = Ballot.NONE;
     private long tickedSlot;
@@ -95,18 +102,76 @@ public final class MachineBridge
             templateId == SkipChannel.TEMPLATE_ID || VersionChannel.takes(templateId);
     }
 
-    public VersionRollout rollout()
+    @Override
+    public boolean isHosted()
     {
-        return rollout;
+        return true;
+    }
+
+    @Override
+    public boolean checkHoldsCommand()
+    {
+        return rollout.checkHoldsCommand();
+    }
+
+    @Override
+    public void activateVersions()
+    {
+        rollout.onOrder();
+    }
+
+    @Override
+    public void onAnswersAsked(final long connectionId, final long sessionId, final long fromRequest)
+    {
+        mailbox.inbox().putAsked(sessionId, fromRequest);
+    }
+
+    @Override
+    public void onAnswersTaken(final long sessionId, final long throughRequest)
+    {
+        mailbox.inbox().putTaken(sessionId, throughRequest);
+    }
+
+    @Override
+    public void onAnswerTooLong()
+    {
+        mailbox.report(new IllegalStateException("the state machine returned an answer longer than " +
+            AnswerLimits.MAX_PART_LENGTH + " bytes, which the client's release of Synod cannot receive. The " +
+            "client got an error instead: upgrade the client"));
+    }
+
+    @Override
+    public void onDecided()
+    {
+        isWakeUpDue |= !applyShort();
+    }
+
+    @Override
+    public void endStep()
+    {
+        if (isWakeUpDue)
+        {
+            wake();
+        }
+        // Queries wake the applier one step later, so that the media driver first sends their check of the leadership.
+        isWakeUpDue = hasPassedQueries;
+    }
+
+    @Override
+    public void wake()
+    {
+        mailbox.applier().wake();
     }
 
     /** Whether the state has been compared with the peers' states since startup, as far as that is possible. */
+    @Override
     public boolean isCompared()
     {
         return gate.isSettled();
     }
 
     /** Takes the place of {@link Replica#applicationReady}, which also depends on the state machine. */
+    @Override
     public void memberReady(final boolean isReady)
     {
         isMemberReady = isReady;
@@ -119,6 +184,7 @@ public final class MachineBridge
     }
 
     /** The method in which the state machine is stuck; {@link MachineMethod#NONE} if it is not. */
+    @Override
     public MachineMethod stuckMethod()
     {
         return watch.stuckMethod();
@@ -130,6 +196,7 @@ public final class MachineBridge
      * @param leastSequence the sequence that the state must include, or {@code AnswerLimits.LATEST}.
      * @param text          the query, which is copied.
      */
+    @Override
     public void ask(
         final long connectionId,
         final long nonce,
@@ -138,16 +205,25 @@ public final class MachineBridge
         final int offset,
         final int length)
     {
+        if (length > ReplicatedStateMachine.Query.MAX_LENGTH)
+        {
+            service.machineAnswers().onMachineAnswer(connectionId, nonce, AnswerLimits.FAILED, EMPTY, 0, 0);
+            return;
+        }
         queries.add(connectionId, nonce, leastSequence, text, offset, length);
     }
 
     /** See {@link PendingQueries#work}. Call this after the replica's iteration. */
+    @Override
     public int passQueries(final long nowNs)
     {
-        return queries.work(nowNs);
+        final int passed = queries.work(nowNs);
+        hasPassedQueries = passed > 0;
+        return passed;
     }
 
     /** Handles a peer's digests, samples and messages about versions and skipped commands. */
+    @Override
     public void onFrame(final DirectBuffer buffer, final int offset, final int length)
     {
         final int templateId = PeerAdapter.templateId(buffer, offset, length);
@@ -169,12 +245,14 @@ public final class MachineBridge
      * Turns replies on or off, because only a leader sends them. Call this before entries decided under the new role
      * are published to the applier.
      */
+    @Override
     public void onRole(final Role role)
     {
         outbox.answerFrom(role == Role.LEADER ? firstAnswered : ApplierOutbox.NEVER);
     }
 
     /** Sends the machine's answers, and proposes a tick if a timer is due. Call this before the replica's iteration. */
+    @Override
     public int work(final long nowNs)
     {
         links.work(nowNs);
@@ -201,6 +279,7 @@ public final class MachineBridge
      * Returns how long the replica thread may sleep before this bridge has work, unless the applier wakes it. See
      * {@link Replica#restNs}.
      */
+    @Override
     public long restNs()
     {
         if (queries.isWaiting() || outbox.hasMessages() || !withheld.isEmpty())

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.member;
 
-import io.synod.applier.MachineBridge;
+import io.synod.applier.MachinePort;
 import io.synod.member.config.MemberConfig;
 import io.synod.member.membership.MembershipManager;
 import io.synod.member.metrics.MemberMetrics;
@@ -27,8 +27,7 @@ final class CaughtUp
     private final Replica replica;
     private final MembershipManager membership;
     private final MemberMetrics metrics;
-    /** Null without a state machine. */
-    private final MachineBridge machine;
+    private final MachinePort machine;
     private long leaderBallot = Ballot.NONE;
     /** The leader's last slot when this member first heard from it. */
     private long leadersSlot = Slot.NONE;
@@ -39,7 +38,7 @@ final class CaughtUp
 
     CaughtUp(
         final MemberConfig config,
-        final MachineBridge machine,
+        final MachinePort machine,
         final Replica replica,
         final MembershipManager membership,
         final MemberMetrics metrics)
@@ -50,20 +49,8 @@ final class CaughtUp
         this.membership = membership;
         this.metrics = metrics;
         this.machine = machine;
-        sequence = machine == null ? 0 : NOT_KNOWN;
-        setReady(false);
-    }
-
-    private void setReady(final boolean isReady)
-    {
-        if (machine == null)
-        {
-            replica.applicationReady(isReady);
-        }
-        else
-        {
-            machine.memberReady(isReady);
-        }
+        sequence = machine.isHosted() ? NOT_KNOWN : 0;
+        machine.memberReady(false);
     }
 
     /** Call this often, with the ballot of a live leader or {@link Ballot#NONE}. */
@@ -80,11 +67,11 @@ final class CaughtUp
         if (!hasLog && hasReachedLeader(ballot))
         {
             sequence = sequence == NOT_KNOWN ? replica.decidedSequence() : sequence;
-            if (metrics.get(Metric.APPLIED_SEQUENCE) >= sequence && (machine == null || machine.isCompared()) &&
+            if (metrics.get(Metric.APPLIED_SEQUENCE) >= sequence && machine.isCompared() &&
                 !membership.isNextVoter())
             {
                 hasLog = true;
-                setReady(true);
+                machine.memberReady(true);
                 metrics.set(Metric.CAUGHT_UP, 1);
             }
         }

@@ -2,17 +2,14 @@
 package io.synod.member;
 
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntToLongFunction;
 
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.SystemNanoClock;
-import org.agrona.concurrent.UnsafeBuffer;
 
-import io.synod.ReplicatedStateMachine;
 import io.synod.applier.ApplierMailbox;
 import io.synod.applier.GuardedLimit;
 import io.synod.applier.MachineBridge;
-import io.synod.applier.VersionReplies;
+import io.synod.applier.MachinePort;
+import io.synod.applier.NoMachine;
 import io.synod.backup.RestoreMark;
 import io.synod.journal.MappedJournal;
 import io.synod.member.clients.AeronResponseLinks;
@@ -22,18 +19,13 @@ import io.synod.member.membership.BootstrapSenders;
 import io.synod.member.membership.KnownMembers;
 import io.synod.member.membership.MembersFile;
 import io.synod.member.membership.MembershipManager;
-import io.synod.member.metrics.DecisionLatencies;
-import io.synod.member.metrics.LogReport;
-import io.synod.member.metrics.MemberControl;
 import io.synod.member.metrics.MemberMetrics;
 import io.synod.member.metrics.Metric;
 import io.synod.member.peers.FeatureLevel;
 import io.synod.member.storage.MemberSnapshots;
 import io.synod.member.storage.OpenFiles;
 import io.synod.protocol.Ballot;
-import io.synod.protocol.Heartbeat;
 import io.synod.protocol.MemberSet;
-import io.synod.protocol.Proposal;
 import io.synod.protocol.Role;
 import io.synod.quorum.CurrentMembership;
 import io.synod.replica.Replica;
@@ -43,25 +35,14 @@ import io.synod.retention.SnapshotSections;
 import io.synod.role.Pulses;
 import io.synod.role.StandingLinks;
 import io.synod.server.ClientService;
-import io.synod.server.MemberServices;
 import io.synod.server.RightsCheck;
-import io.synod.session.Claimant;
 import io.synod.transport.ClockChannel;
 import io.synod.transport.FrameSink;
 import io.synod.transport.PeerAdapter;
 import io.synod.transport.PeerEncoder;
 import io.synod.transport.PeerIdentity;
 import io.synod.transport.SnapshotAdapter;
-import io.synod.transport.VersionChannel;
-import io.synod.transport.client.AnswerLimits;
-import io.synod.transport.client.ClusterMembers;
-import io.synod.transport.client.MachineMethod;
-import io.synod.transport.client.MemberOrder;
-import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.RequestAdapter;
-import io.synod.transport.client.SkipRequest;
-import io.synod.transport.client.SkipStatus;
-import io.synod.transport.client.SnapshotAnswer;
 
 /**
  * Contains a member's replica, and the components that connect it with peers, clients and the state machine. {@link
@@ -69,15 +50,9 @@ import io.synod.transport.client.SnapshotAnswer;
  */
 final class ReplicaState
 {
-    private static final DirectBuffer EMPTY = new UnsafeBuffer(new byte[0]);
-
-    /** The most versions of named logs in one status. */
-    private static final int LISTED_VERSIONS = 10;
-
     private final Member member;
     private final MemberConfig config;
     private final CurrentMembership current;
-    private final PeerIdentity identity;
     final MembershipManager membership;
     private final MappedJournal journal;
     private final MemberMetrics metrics;
@@ -87,24 +62,18 @@ final class ReplicaState
     private final PeerAdapter peerAdapter;
     private final RequestAdapter requestAdapter;
     private final ClientService service;
-    private final MachineBridge bridge;
-    private final ApplierMailbox mailbox;
+    private final MachinePort machine;
     private final GuardedLimit limit;
     private final FeatureLevel level;
     private final RetentionManager retention;
-    private final LogReport logReport;
     private final DamageReport damage;
     private final SnapshotAdapter snapshotAdapter;
     private final AeronResponseLinks links;
-    private final DecisionLatencies latencies;
-    private final CaughtUp caughtUp;
-    private final IntToLongFunction ackedThrough;
+    private final ReplicaStatus status;
     private long durablePosition;
-    private boolean hasPassedQueries;
     private boolean isActive;
     /** The last decided slot for which the applier and the feeder have been woken. */
     private long announcedThrough;
-    private Role role = Role.FOLLOWER;
 
     /** Replays the journal. {@code initial} is the starting membership; the mailbox is null without a state machine. */
     ReplicaState(
@@ -116,23 +85,19 @@ final class ReplicaState
         journal = member.journal;
         metrics = member.metrics;
         this.member = member;
-        this.mailbox = mailbox;
         limit = mailbox == null ? GuardedLimit.none() : mailbox.limit();
         level = member.wiring.gate().records().level();
         links = member.links;
         current = initial.newMembership();
-        identity = new PeerIdentity(config.peerIdentity(), current);
+        final PeerIdentity identity = new PeerIdentity(config.peerIdentity(), current);
         replica = new Replica(config.replica(), current, journal,
             new PeerEncoder(identity, peers), decided -> SnapshotSections.newestLog(snapshots.store, 1, decided),
             RestoreMark.read(config.directory()).nextSlot());
         replica.reads().leases(config.readLeaseNs());
         view = replica.view();
-        ackedThrough = view::ackedThroughOf;
-        final int windowSlots = config.replica().limits().windowSlots();
-        latencies = new DecisionLatencies(metrics, SystemNanoClock.INSTANCE, config.isNamed() ? 1 : windowSlots);
         history = new HistoryWatch(member, replica, identity);
         peerAdapter = history.adapter;
-        final Services services = new Services();
+        final ClientCallbacks services = new ClientCallbacks(member, peerAdapter, limit);
         membership = new MembershipManager(config, replica, member.wiring.streams().peers(), senders, initial,
             services::hasOlderMember, peerAdapter::versionZeroMembers, snapshots.reports);
         service = new ClientService(replica,
@@ -146,7 +111,6 @@ final class ReplicaState
         service.requireReaders(options.readers());
         retention = snapshots.newRetentionManager(
             options.retention(), replica, journal, mailbox == null ? null : mailbox.snapshots(), identity, peers);
-        logReport = new LogReport(replica, journal, retention, snapshots.store, metrics);
         damage = new DamageReport(member, retention, this::wakeReaders);
         retention.expireBy(member.wiring.clock());
         if (!config.isNamed())
@@ -155,9 +119,12 @@ final class ReplicaState
             member.wiring.gate().connect(current);
         }
         snapshotAdapter = new SnapshotAdapter(identity, retention.inbox());
-        bridge = mailbox == null ? null : new MachineBridge(
-            mailbox, replica, service, identity, peers, peerAdapter::versionOf, level::require, this::hasLease);
-        caughtUp = new CaughtUp(config, bridge, replica, membership, metrics);
+        machine = mailbox == null ? new NoMachine(replica, service.machineAnswers(), identity, peers) :
+            new MachineBridge(
+                mailbox, replica, service, identity, peers, peerAdapter::versionOf, level::require, this::hasLease);
+        final ReplicaParts parts = new ReplicaParts(replica, current, service, membership, retention, machine);
+        status = new ReplicaStatus(member, parts, () -> peerAdapter.refused() + requestAdapter.refused());
+        services.connect(parts, status);
     }
 
     private boolean hasLease()
@@ -178,10 +145,7 @@ final class ReplicaState
     private void wakeReaders()
     {
         links.feeder.wake();
-        if (mailbox != null)
-        {
-            mailbox.applier().wake();
-        }
+        machine.wake();
     }
 
     private long ownerOf(final long sessionId)
@@ -216,14 +180,7 @@ final class ReplicaState
     {
         if (MachineBridge.takes(templateId))
         {
-            if (bridge != null)
-            {
-                bridge.onFrame(buffer, offset, length);
-            }
-            else if (VersionChannel.takes(templateId))
-            {
-                new VersionReplies(identity, member.wiring.peers()).onFrame(buffer, offset, length);
-            }
+            machine.onFrame(buffer, offset, length);
         }
         else if (templateId == ClockChannel.TEMPLATE_ID && !config.isNamed())
         {
@@ -264,7 +221,6 @@ final class ReplicaState
 
     int work(final long nowNs)
     {
-        final boolean hadPassedQueries = hasPassedQueries;
         final LiveOptions options = member.takeChanged();
         if (options != null)
         {
@@ -281,38 +237,30 @@ final class ReplicaState
             raiseFeatureLevel();
         }
         limit.onClusterVersion(level.get());
-        final int machineWork = bridge == null ? 0 : bridge.work(nowNs);
+        final int machineWork = machine.work(nowNs);
         final int replicaWork = machineWork +
             member.wiring.clock().run(replica, view, nowNs, service.connectionCount() > 0) +
             membership.carryOutOrders();
-        final int passed = bridge == null ? 0 : bridge.passQueries(nowNs);
+        final int passed = machine.passQueries(nowNs);
         damage.work(nowNs);
         final int retentionWork = retention.work(nowNs);
         final boolean hasNewlyDecided = replica.decidedThrough() != announcedThrough;
-        publishRole();
-        final boolean needsApplier = hasNewlyDecided && bridge != null && !bridge.applyShort();
-        final int workCount = replicaWork + passed + retentionWork + service.work(nowNs) + history.work(nowNs);
-        if (role == Role.LEADER)
+        status.publishRole();
+        if (hasNewlyDecided)
         {
-            latencies.onProposed(view.proposedThrough(), service.commands(), nowNs);
-            latencies.onProgress(replica.decidedThrough(), MemberSet.without(current.voters(), config.memberId()),
-                ackedThrough);
+            machine.onDecided();
         }
+        final int workCount = replicaWork + passed + retentionWork + service.work(nowNs) + history.work(nowNs);
+        status.recordLatencies(nowNs);
         if (workCount > 0 || hasNewlyDecided)
         {
-            publish();
+            status.publish();
             announcedThrough = replica.decidedThrough();
         }
         member.waiters.onStep(announcedThrough);
         isActive = hasNewlyDecided || machineWork + passed + retentionWork > 0 ||
             view.acceptedThrough() > announcedThrough || metrics.get(Metric.LEADER_BALLOT) == Ballot.NONE;
-        // After passing queries to the applier, wake it only in the next iteration, so that the media driver first
-        // sends the leadership check for those queries.
-        hasPassedQueries = passed > 0;
-        if (mailbox != null && (needsApplier || hadPassedQueries))
-        {
-            mailbox.applier().wake();
-        }
+        machine.endStep();
         if (hasNewlyDecided && (metrics.get(Metric.SUBSCRIPTIONS) > 0 || retention.isReceiving()))
         {
             links.feeder.wake();
@@ -349,10 +297,9 @@ final class ReplicaState
         final long retentionNs = Math.min(retention.restNs(), damage.restNs());
         // Publish the metrics before sleeping. Without periodic heartbeats, the loss of a peer causes no work, so
         // work() would not publish it.
-        publish();
-        final long machineNs = bridge == null ? Replica.UNTIL_WOKEN : bridge.restNs();
+        status.publish();
         final long partsNs =
-            Math.min(Math.min(retentionNs, machineNs), Math.min(service.restNs(), membership.restNs()));
+            Math.min(Math.min(retentionNs, machine.restNs()), Math.min(service.restNs(), membership.restNs()));
         return partsNs == 0 ? 0 : Math.min(Math.min(partsNs, history.restNs()), replica.restNs());
     }
 
@@ -367,328 +314,11 @@ final class ReplicaState
         return view.proposedThrough() - replica.decidedThrough();
     }
 
-    /**
-     * Transfers leadership to the peer with the best priority. Among equal priorities, the longest log wins. Returns
-     * false if this member does not lead, or hears from no peer.
-     */
+    /** Transfers leadership to the {@link Successor}. Returns false if this member does not lead, or there is none. */
     boolean handOver()
     {
-        int best = MemberSet.NOBODY;
-        final long peers = MemberSet.without(current.voters(), config.memberId());
-        for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
-        {
-            if (view.isHeard(peer) && (best == MemberSet.NOBODY || isBetter(peer, best)))
-            {
-                best = peer;
-            }
-        }
-        return best != MemberSet.NOBODY && replica.handOver(best) >= 0;
-    }
-
-    /**
-     * Whether {@code peer} is a better next leader than {@code other}. The log id breaks ties, so that a stopping node
-     * spreads its logs over its peers.
-     */
-    private boolean isBetter(final int peer, final int other)
-    {
-        if (rank(peer) != rank(other))
-        {
-            return rank(peer) < rank(other);
-        }
-        final long lead = view.acceptedThroughOf(peer) - view.acceptedThroughOf(other);
-        final long hash = config.identity().groupId() * 0x9E3779B97F4A7C15L;
-        return lead == 0 ? Long.rotateLeft(hash, 7 * peer) > Long.rotateLeft(hash, 7 * other) : lead > 0;
-    }
-
-    private int rank(final int peer)
-    {
-        return view.priorityOf(peer) == Heartbeat.NOT_READY ? Integer.MAX_VALUE : view.priorityOf(peer);
-    }
-
-    private void publishRole()
-    {
-        if (replica.role() != role)
-        {
-            metrics.elections().onRole(role, replica);
-            role = replica.role();
-            latencies.restart(view.proposedThrough(), service.commands());
-            if (bridge != null)
-            {
-                bridge.onRole(role);
-            }
-            metrics.set(Metric.ROLE, role.ordinal());
-            if (role == Role.CANDIDATE)
-            {
-                metrics.increment(Metric.CAMPAIGNS);
-            }
-        }
-    }
-
-    /** Updates the metrics. Status responses are copied from them. */
-    private void publish()
-    {
-        publishRole();
-        // A ballot without a live leader is published as no leader.
-        final long leaderBallot = view.isLeaderAlive() ? replica.leaderBallot() : Ballot.NONE;
-        if (leaderBallot != Ballot.NONE)
-        {
-            metrics.elections().onLeader(leaderBallot, replica);
-        }
-        metrics.set(Metric.LEADER_BALLOT, leaderBallot);
-        metrics.set(Metric.LEADER_DECIDED_THROUGH, leaderBallot == Ballot.NONE || role == Role.LEADER ?
-            replica.decidedThrough() : view.decidedThroughOf(Ballot.memberId(leaderBallot)));
-        caughtUp.check(leaderBallot);
-        metrics.set(Metric.MEMBERS, current.get().members());
-        metrics.members(membership.addresses());
-        metrics.set(Metric.HEARS, heard());
-        metrics.set(Metric.PROMISED_BALLOT, view.promisedBallot());
-        metrics.set(Metric.ACCEPTED_THROUGH, view.acceptedThrough());
-        metrics.set(Metric.DECIDED_SEQUENCE, replica.decidedSequence());
-        metrics.set(Metric.TAIL_POSITION, journal.tailPosition());
-        metrics.set(Metric.COMMANDS, service.commands());
-        metrics.set(Metric.CONNECTIONS, service.connectionCount());
-        metrics.set(Metric.SESSIONS, replica.sessions().openSessions());
-        metrics.set(Metric.JOURNAL_FULL, replica.isJournalFull() ? 1 : 0);
-        metrics.set(Metric.REFUSED_CLIENTS, service.refusedClients());
-        metrics.set(Metric.HELD_CLIENTS, service.throttledClients());
-        metrics.set(Metric.REFUSED_FRAMES, peerAdapter.refused() + requestAdapter.refused());
-        logReport.publish();
-        // Publish this last: threads that see the new value may read the journal up to it.
-        metrics.set(Metric.DECIDED_THROUGH, replica.decidedThrough());
-    }
-
-    /** The callbacks of {@link ClientService}. */
-    private final class Services implements MemberServices
-    {
-        @Override
-        public void fill(final MemberStatus status)
-        {
-            publish();
-            metrics.copyTo(status);
-            status.namedLogs = metrics.namedLogs(links::maySee);
-            status.placement = metrics.placement().abridged(links::reaches);
-            metrics.pendingInNamedLogs().stream().filter(version -> links.reaches(version.log()))
-                .limit(LISTED_VERSIONS).forEach(status.versions::add);
-            status.release = Release.NAME;
-            status.featureLevel = level.get();
-            status.voters = current.voters();
-            status.epoch = current.epoch();
-            status.durability = config.desk().durability();
-            // Unlike the metric, this names the leader even if it is silent.
-            status.leaderBallot = replica.leaderBallot();
-            status.faultySlots = journal.faultyCount();
-            status.isSealed = metrics.control().isSealInEffect(view.acceptedThrough(), replica.decidedThrough());
-            status.hasHole = view.hasHole();
-            final long members = current.get().members();
-            for (int id = MemberSet.first(members); id != MemberSet.NOBODY; id = MemberSet.next(members, id))
-            {
-                status.peers.add(peer(id, status));
-            }
-        }
-
-        @Override
-        public boolean hasOlderMember()
-        {
-            return (peerAdapter.versionZeroMembers() & heard()) != 0;
-        }
-
-        @Override
-        public int clusterVersion()
-        {
-            return level.get();
-        }
-
-        @Override
-        public boolean hasWideWindows()
-        {
-            return level.get() >= FeatureLevel.RELEASE_1_1;
-        }
-
-        @Override
-        public long sessionOwner()
-        {
-            return links.sessionOwner(clusterVersion());
-        }
-
-        @Override
-        public Claimant claimant()
-        {
-            return links.claimant();
-        }
-
-        @Override
-        public String client()
-        {
-            return links.client();
-        }
-
-        @Override
-        public void onRefused(final String line)
-        {
-            links.audit.refusals.write(line, SystemNanoClock.INSTANCE.nanoTime());
-        }
-
-        @Override
-        public void onOldReader(final String line)
-        {
-            links.audit.refusals.write(line, SystemNanoClock.INSTANCE.nanoTime());
-        }
-
-        @Override
-        public String logName()
-        {
-            return member.wiring.scope().toString();
-        }
-
-        @Override
-        public boolean mayReadLog()
-        {
-            return links.mayReadLog();
-        }
-
-        @Override
-        public ClusterMembers members()
-        {
-            return membership.members();
-        }
-
-        @Override
-        public long changeMember(final MemberOrder order)
-        {
-            return replica.role() == Role.LEADER ? membership.change(order) : Proposal.NOT_LEADER;
-        }
-
-        @Override
-        public boolean checksCommands()
-        {
-            return limit.hasLimit();
-        }
-
-        @Override
-        public DirectBuffer refusalOf(final DirectBuffer buffer, final int offset, final int length)
-        {
-            return limit.refusalOf(buffer, offset, length);
-        }
-
-        @Override
-        public void onAnswersTaken(final long sessionId, final long throughRequest)
-        {
-            if (mailbox != null)
-            {
-                mailbox.inbox().putTaken(sessionId, throughRequest);
-            }
-        }
-
-        @Override
-        public void onAnswersAsked(final long connectionId, final long sessionId, final long fromRequest)
-        {
-            if (mailbox == null)
-            {
-                service.machineAnswers().onMachineAnswer(
-                    connectionId, sessionId, AnswerLimits.NO_MACHINE, EMPTY, 0, 0);
-            }
-            else
-            {
-                mailbox.inbox().putAsked(sessionId, fromRequest);
-            }
-        }
-
-        @Override
-        public MachineMethod stuckMethod()
-        {
-            return bridge == null ? MachineMethod.NONE : bridge.stuckMethod();
-        }
-
-        @Override
-        public boolean checkHoldsCommand()
-        {
-            final MemberControl control = metrics.control();
-            if (control.mayBeObsolete)
-            {
-                control.onHeard(heard(), current.get().members());
-            }
-            return replica.role() == Role.LEADER && control.holdsCommands() ||
-                bridge != null && bridge.rollout().checkHoldsCommand();
-        }
-
-        @Override
-        public SkipStatus skip(final SkipRequest request)
-        {
-            return metrics.control().skips.apply(request);
-        }
-
-        @Override
-        public void activateVersions()
-        {
-            if (bridge != null)
-            {
-                bridge.rollout().onOrder();
-            }
-        }
-
-        @Override
-        public void onAnswerTooLong()
-        {
-            mailbox.report(new IllegalStateException("the state machine returned an answer longer than " +
-                AnswerLimits.MAX_PART_LENGTH + " bytes, which the client's release of Synod cannot receive. The " +
-                "client got an error instead: upgrade the client"));
-        }
-
-        @Override
-        public void askMachine(
-            final long connectionId,
-            final long nonce,
-            final long leastSequence,
-            final DirectBuffer query,
-            final int offset,
-            final int length)
-        {
-            if (bridge == null || length > ReplicatedStateMachine.Query.MAX_LENGTH)
-            {
-                service.machineAnswers().onMachineAnswer(connectionId, nonce,
-                    bridge == null ? AnswerLimits.NO_MACHINE : AnswerLimits.FAILED, EMPTY, 0, 0);
-            }
-            else
-            {
-                bridge.ask(connectionId, nonce, leastSequence, query, offset, length);
-            }
-        }
-
-        @Override
-        public SnapshotAnswer takeSnapshot(final long connectionId, final long nonce)
-        {
-            return retention.takeSnapshot(connectionId, nonce);
-        }
-    }
-
-    private MemberStatus.Peer peer(final int memberId, final MemberStatus own)
-    {
-        if (memberId == config.memberId())
-        {
-            return new MemberStatus.Peer(
-                memberId, true, metrics.get(Metric.HEARS), own.leaderBallot, own.acceptedThrough, own.decidedThrough);
-        }
-        return new MemberStatus.Peer(
-            memberId,
-            view.isHeard(memberId),
-            view.heardBy(memberId),
-            view.leaderBallotOf(memberId),
-            view.acceptedThroughOf(memberId),
-            view.decidedThroughOf(memberId));
-    }
-
-    /** The members that this one hears, itself included. */
-    private long heard()
-    {
-        long heard = MemberSet.of(config.memberId());
-        final long peers = current.get().members() & ~heard;
-        for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
-        {
-            if (view.isHeard(peer))
-            {
-                heard = MemberSet.with(heard, peer);
-            }
-        }
-        return heard;
+        final int successor = new Successor(view, config.identity().groupId())
+            .among(MemberSet.without(current.voters(), config.memberId()));
+        return successor != MemberSet.NOBODY && replica.handOver(successor) >= 0;
     }
 }

@@ -8,6 +8,10 @@
  *          ---&gt; FeederAgent     serves remote subscriptions, on orders from AeronResponseLinks
  *          ---&gt; ApplierAgent    the state machine; talks to the replica thread through ApplierMailbox
  *          ---&gt; LocalSubscription, on an application's thread
+ *
+ *   ReplicaState ---&gt; ClientCallbacks   what clients' requests need from the member
+ *                ---&gt; ReplicaStatus     metrics and status responses
+ *                ---&gt; MachinePort       the replica thread's work for a state machine, if there is one
  * </pre>
  *
  * May import: its subpackages, applier, server, retention, machine, feed, clock, handle, runtime, and the modules

@@ -200,25 +200,25 @@ final class SimApplier implements MemberServices
     @Override
     public boolean checkHoldsCommand()
     {
-        return bridge.rollout().checkHoldsCommand();
+        return bridge.checkHoldsCommand();
     }
 
     @Override
     public void activateVersions()
     {
-        bridge.rollout().onOrder();
+        bridge.activateVersions();
     }
 
     @Override
     public void onAnswersTaken(final long sessionId, final long throughRequest)
     {
-        mailbox.inbox().putTaken(sessionId, throughRequest);
+        bridge.onAnswersTaken(sessionId, throughRequest);
     }
 
     @Override
     public void onAnswersAsked(final long connectionId, final long sessionId, final long fromRequest)
     {
-        mailbox.inbox().putAsked(sessionId, fromRequest);
+        bridge.onAnswersAsked(connectionId, sessionId, fromRequest);
     }
 
     @Override

@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.member;
+
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.SystemNanoClock;
+
+import io.synod.applier.GuardedLimit;
+import io.synod.member.clients.AeronResponseLinks;
+import io.synod.member.metrics.MemberControl;
+import io.synod.member.peers.FeatureLevel;
+import io.synod.protocol.Proposal;
+import io.synod.protocol.Role;
+import io.synod.server.ClientService;
+import io.synod.server.MemberServices;
+import io.synod.session.Claimant;
+import io.synod.transport.PeerAdapter;
+import io.synod.transport.client.ClusterMembers;
+import io.synod.transport.client.MachineMethod;
+import io.synod.transport.client.MemberOrder;
+import io.synod.transport.client.MemberStatus;
+import io.synod.transport.client.SkipRequest;
+import io.synod.transport.client.SkipStatus;
+import io.synod.transport.client.SnapshotAnswer;
+
+/** Routes what {@link ClientService} needs from its member to the component that has it. */
+final class ClientCallbacks implements MemberServices
+{
+    private final Member member;
+    private final AeronResponseLinks links;
+    private final FeatureLevel level;
+    private final PeerAdapter peerAdapter;
+    private final GuardedLimit limit;
+    private ReplicaParts parts;
+    private ReplicaStatus status;
+
+    ClientCallbacks(final Member member, final PeerAdapter peerAdapter, final GuardedLimit limit)
+    {
+        this.member = member;
+        this.peerAdapter = peerAdapter;
+        this.limit = limit;
+        links = member.links;
+        level = member.wiring.gate().records().level();
+    }
+
+    /** Call this before the first step. The parts exist only after the service, which needs these callbacks. */
+    void connect(final ReplicaParts newParts, final ReplicaStatus newStatus)
+    {
+        parts = newParts;
+        status = newStatus;
+    }
+
+    @Override
+    public void fill(final MemberStatus into)
+    {
+        status.fill(into);
+    }
+
+    @Override
+    public boolean hasOlderMember()
+    {
+        return (peerAdapter.versionZeroMembers() & status.heard()) != 0;
+    }
+
+    @Override
+    public int clusterVersion()
+    {
+        return level.get();
+    }
+
+    @Override
+    public boolean hasWideWindows()
+    {
+        return level.get() >= FeatureLevel.RELEASE_1_1;
+    }
+
+    @Override
+    public long sessionOwner()
+    {
+        return links.sessionOwner(clusterVersion());
+    }
+
+    @Override
+    public Claimant claimant()
+    {
+        return links.claimant();
+    }
+
+    @Override
+    public String client()
+    {
+        return links.client();
+    }
+
+    @Override
+    public void onRefused(final String line)
+    {
+        links.audit.refusals.write(line, SystemNanoClock.INSTANCE.nanoTime());
+    }
+
+    @Override
+    public void onOldReader(final String line)
+    {
+        links.audit.refusals.write(line, SystemNanoClock.INSTANCE.nanoTime());
+    }
+
+    @Override
+    public String logName()
+    {
+        return member.wiring.scope().toString();
+    }
+
+    @Override
+    public boolean mayReadLog()
+    {
+        return links.mayReadLog();
+    }
+
+    @Override
+    public ClusterMembers members()
+    {
+        return parts.membership().members();
+    }
+
+    @Override
+    public long changeMember(final MemberOrder order)
+    {
+        return parts.replica().role() == Role.LEADER ? parts.membership().change(order) : Proposal.NOT_LEADER;
+    }
+
+    @Override
+    public boolean checksCommands()
+    {
+        return limit.hasLimit();
+    }
+
+    @Override
+    public DirectBuffer refusalOf(final DirectBuffer buffer, final int offset, final int length)
+    {
+        return limit.refusalOf(buffer, offset, length);
+    }
+
+    @Override
+    public void onAnswersTaken(final long sessionId, final long throughRequest)
+    {
+        parts.machine().onAnswersTaken(sessionId, throughRequest);
+    }
+
+    @Override
+    public void onAnswersAsked(final long connectionId, final long sessionId, final long fromRequest)
+    {
+        parts.machine().onAnswersAsked(connectionId, sessionId, fromRequest);
+    }
+
+    @Override
+    public MachineMethod stuckMethod()
+    {
+        return parts.machine().stuckMethod();
+    }
+
+    @Override
+    public boolean checkHoldsCommand()
+    {
+        final MemberControl control = member.metrics.control();
+        if (control.mayBeObsolete)
+        {
+            control.onHeard(status.heard(), parts.current().get().members());
+        }
+        return parts.replica().role() == Role.LEADER && control.holdsCommands() || parts.machine().checkHoldsCommand();
+    }
+
+    @Override
+    public SkipStatus skip(final SkipRequest request)
+    {
+        return member.metrics.control().skips.apply(request);
+    }
+
+    @Override
+    public void activateVersions()
+    {
+        parts.machine().activateVersions();
+    }
+
+    @Override
+    public void onAnswerTooLong()
+    {
+        parts.machine().onAnswerTooLong();
+    }
+
+    @Override
+    public void askMachine(
+        final long connectionId,
+        final long nonce,
+        final long leastSequence,
+        final DirectBuffer query,
+        final int offset,
+        final int length)
+    {
+        parts.machine().ask(connectionId, nonce, leastSequence, query, offset, length);
+    }
+
+    @Override
+    public SnapshotAnswer takeSnapshot(final long connectionId, final long nonce)
+    {
+        return parts.retention().takeSnapshot(connectionId, nonce);
+    }
+}
