@@ -37,7 +37,8 @@ final class BatchEndTest
      * What only reads, or only sets a field for the next step and touches neither journal nor outbox. A method of
      * {@link Replica} that is not named here must end the batch.
      */
-    private static final Set<String> READS = Set.of("inbox", "memberId", "role", "leaderBallot", "decidedThrough",
+    private static final Set<String> READS = Set.of("retains",
+        "inbox", "memberId", "role", "leaderBallot", "decidedThrough",
         "decidedSequence", "sessions", "positions", "snapshots", "reads", "unneededThrough", "ignored", "view",
         "timeNs", "isJournalFull", "roleCause", "onTraffic", "applicationReady", "enableStandingHeartbeats", "restNs",
         "campaignSoon", "treatDemotionsAsRemovals", "timeSettled", "useGraceOf", "awaitedPeers", "pollGap");

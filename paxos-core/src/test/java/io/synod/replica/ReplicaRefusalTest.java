@@ -69,15 +69,18 @@ final class ReplicaRefusalTest
         assertEquals(1, offer(1));
         assertEquals(Proposal.REQUEST_GAP, offer(3));
         assertEquals(1, leader.sessions().expectedRequestId(session), "nothing is decided yet");
+        final long other = leader.openSession();
         for (long request = 2; request <= 6; request++)
         {
-            assertEquals(request, offer(request));
+            // Another session's commands keep these from forming a run.
             settle();
+            assertEquals(2 * request - 2, leader.offer(other, request - 1, command, 0, 8));
+            assertEquals(2 * request - 1, offer(request));
         }
         assertEquals(Proposal.REQUEST_FORGOTTEN, offer(2));
-        assertEquals(3, offer(3));
+        assertEquals(5, offer(3));
         settle();
-        assertDecided(6);
+        assertDecided(11);
     }
 
     @Test
