@@ -37,6 +37,7 @@ import io.synod.member.MemberDuty;
 import io.synod.member.clients.MemberWiring;
 import io.synod.member.config.LiveOptions;
 import io.synod.member.config.MemberConfig;
+import io.synod.member.membership.MemberControl;
 import io.synod.member.metrics.MemberMetrics;
 import io.synod.member.metrics.Metric;
 import io.synod.member.storage.RevocableReader;
@@ -66,6 +67,7 @@ public final class NamedReplica
     private final NodeContext context;
     private final LogThreads threads;
     private final MemberMetrics metrics = MemberMetrics.unshared();
+    private final MemberControl control = new MemberControl();
     private final ReplicaTask replica;
     private final AgentTask syncer;
     private final AgentTask feeder;
@@ -123,7 +125,7 @@ public final class NamedReplica
         journal.shareForces(threads.writeAhead, replica::wake);
         journal.syncer().onNeeded(syncer::wake);
         journal.repairs().onReport(replica::wake);
-        member = new Member(config, journal, metrics,
+        member = new Member(config, journal, metrics, control,
             new MemberWiring(context.streams(), replica, syncer, feeder, threads.snapshots, this::report,
             plan.id() == LogPlan.CATALOG ? LogScope.CATALOG : LogScope.named(plan.name()), context.gate(),
             context.clock()));
@@ -481,6 +483,11 @@ public final class NamedReplica
         }
     }
 
+    public MemberControl control()
+    {
+        return control;
+    }
+
     /** The replica's metrics; zeros until it participates. */
     public MemberMetrics metrics()
     {
@@ -519,7 +526,7 @@ public final class NamedReplica
     /** Asks the replica to propose a change; see {@link io.synod.member.metrics.MemberControl#change}. */
     public void change(final int epoch, final MemberOrder order)
     {
-        metrics.control().change(epoch, order);
+        control.change(epoch, order);
         replica.wake();
     }
 

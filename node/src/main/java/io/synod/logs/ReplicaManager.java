@@ -30,6 +30,7 @@ import io.synod.journal.StorageFault;
 import io.synod.member.Member;
 import io.synod.member.config.LiveOptions;
 import io.synod.member.config.MemberConfig;
+import io.synod.member.membership.MemberControl;
 import io.synod.member.metrics.MemberMetrics;
 import io.synod.member.metrics.Metric;
 import io.synod.protocol.Ballot;
@@ -49,7 +50,8 @@ public final class ReplicaManager
     private static final long START_NS = 30_000_000_000L;
 
     private final NodeContext context;
-    private final MemberMetrics nodeMetrics;
+    /** This node's member of log 0. */
+    private final Member main;
     private final LogDirectories directories;
     private final LogSalvage salvage;
     private final LogThreads threads;
@@ -72,17 +74,17 @@ public final class ReplicaManager
     }
 
     /** Opens nothing yet. The metrics are those of log 0. */
-    public ReplicaManager(final NodeContext context, final MemberMetrics nodeMetrics, final Sleeper replicaThread)
+    public ReplicaManager(final NodeContext context, final Member main, final Sleeper replicaThread)
     {
         this.context = context;
-        this.nodeMetrics = nodeMetrics;
+        this.main = main;
         // Publish an empty summary. Without a summary, clients would conclude that named logs are disabled here.
-        nodeMetrics.namedLogs(new NamedLogsStatus(0, 0, 0, 0, 0, 0, 0, 0, List.of()));
+        main.metrics().namedLogs(new NamedLogsStatus(0, 0, 0, 0, 0, 0, 0, 0, List.of()));
         options = context.node().live();
         directories = new LogDirectories(context.node().directory());
         salvage = new LogSalvage(this, context, directories);
         threads = new LogThreads(context);
-        router = new ReplicaRouter(context.node(), nodeMetrics, context.streams().peers(), replicaThread, threads);
+        router = new ReplicaRouter(context.node(), main.metrics(), context.streams().peers(), replicaThread, threads);
     }
 
     public NodeContext context()
@@ -123,7 +125,7 @@ public final class ReplicaManager
             threads.reserves = new DiskReserves(
                 root, NamedConfig.journal(node.journal(), node.replica().limits(), LogPlan.CATALOG).segmentLength());
             threads.writeAhead = directories.openWriteAhead(node.journal().segmentLength(), threads.reserves);
-            nodes().control().freeSpace = this::freeSpaceForFile;
+            nodesControl().freeSpace = this::freeSpaceForFile;
             final Set<Integer> present = Set.copyOf(directories.allIds());
             context.gate().records().forgetJournals(id -> !present.contains(id));
             for (final int id : directories.ids())
@@ -144,7 +146,7 @@ public final class ReplicaManager
     {
         try
         {
-            startReplica(directories.read(id), () -> logs.get(id).metrics().control().mayBeObsolete =
+            startReplica(directories.read(id), () -> logs.get(id).control().mayBeObsolete =
                 id != LogPlan.CATALOG);
         }
         catch (final IOException | StorageFault | IllegalArgumentException ex)
@@ -231,7 +233,7 @@ public final class ReplicaManager
     {
         final Function<NamedReplica, ReplicatedStateMachine> factory = Objects.requireNonNull(machines, "not started");
         final NamedReplica log = new NamedReplica(plan, context, threads, router);
-        log.metrics().control().freeSpace = this::freeSpaceForFile;
+        log.control().freeSpace = this::freeSpaceForFile;
         logs.put(plan.id(), log);
         countReplicas();
         threads.disk.execute(() ->
@@ -240,7 +242,7 @@ public final class ReplicaManager
             try
             {
                 preparation.run();
-                log.metrics().control().isSealed = Seal.isOn(plan.options(), plan.id());
+                log.control().isSealed = Seal.isOn(plan.options(), plan.id());
                 final ReplicatedStateMachine machine = factory.apply(log);
                 log.open(NamedConfig.of(context.node(), plan, log.keepsCommands(), directories.of(plan.id())), machine);
                 log.member().use(NamedConfig.live(options, plan, log.keepsCommands()));
@@ -267,7 +269,7 @@ public final class ReplicaManager
                 log.alter(newOptions, options);
                 freeSpaceForFile();
                 directories.write(log.plan());
-                log.metrics().control().isSealed = Seal.isOn(newOptions, log.plan().id());
+                log.control().isSealed = Seal.isOn(newOptions, log.plan().id());
             }
             catch (final IOException | StorageFault ex)
             {
@@ -378,7 +380,13 @@ public final class ReplicaManager
     /** The metrics of log 0, whose members are the nodes. */
     public MemberMetrics nodes()
     {
-        return nodeMetrics;
+        return main.metrics();
+    }
+
+    /** Reads and changes the membership of log 0. */
+    public MemberControl nodesControl()
+    {
+        return main.control();
     }
 
     /** Applies the node's reloaded options to the running replicas. May wait for the disk. */

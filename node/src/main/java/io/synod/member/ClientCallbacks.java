@@ -6,7 +6,7 @@ import org.agrona.concurrent.SystemNanoClock;
 
 import io.synod.applier.GuardedLimit;
 import io.synod.member.clients.AeronResponseLinks;
-import io.synod.member.metrics.MemberControl;
+import io.synod.member.membership.MemberControl;
 import io.synod.member.peers.FeatureLevel;
 import io.synod.protocol.Proposal;
 import io.synod.protocol.Role;
@@ -160,7 +160,7 @@ final class ClientCallbacks implements MemberServices
     @Override
     public boolean checkHoldsCommand()
     {
-        final MemberControl control = member.metrics.control();
+        final MemberControl control = member.control();
         if (control.mayBeObsolete)
         {
             control.onHeard(status.heard(), parts.current().get().members());
@@ -171,7 +171,7 @@ final class ClientCallbacks implements MemberServices
     @Override
     public SkipStatus skip(final SkipRequest request)
     {
-        return member.metrics.control().skips.apply(request);
+        return member.control().skips.apply(request);
     }
 
     @Override

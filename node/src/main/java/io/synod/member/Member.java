@@ -40,6 +40,7 @@ import io.synod.member.membership.BootstrapSenders;
 import io.synod.member.membership.FirstStart;
 import io.synod.member.membership.Formation;
 import io.synod.member.membership.Joining;
+import io.synod.member.membership.MemberControl;
 import io.synod.member.membership.MembersFile;
 import io.synod.member.membership.MembershipFile;
 import io.synod.member.membership.StartupPhase;
@@ -80,6 +81,7 @@ public final class Member implements AutoCloseable
     final MappedJournal journal;
     final RecordedJournal recorded;
     final MemberMetrics metrics;
+    private final MemberControl control;
     final MemberWiring wiring;
     final AeronResponseLinks links;
     final MemberSnapshots snapshots;
@@ -94,8 +96,13 @@ public final class Member implements AutoCloseable
 
     /** Opens the snapshots; the member does not participate yet. The caller closes the journal, after the member. */
     public Member(
-        final MemberConfig config, final MappedJournal journal, final MemberMetrics metrics, final MemberWiring wiring)
+        final MemberConfig config,
+        final MappedJournal journal,
+        final MemberMetrics metrics,
+        final MemberControl control,
+        final MemberWiring wiring)
     {
+        this.control = control;
         this.config = config;
         options = config.live();
         this.journal = journal;
@@ -377,6 +384,11 @@ public final class Member implements AutoCloseable
     public MemberWiring wiring()
     {
         return wiring;
+    }
+
+    public MemberControl control()
+    {
+        return control;
     }
 
     public MemberMetrics metrics()

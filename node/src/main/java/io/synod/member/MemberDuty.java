@@ -173,7 +173,7 @@ public final class MemberDuty
         if (startup.isFormed())
         {
             state = new ReplicaState(member, startup.members(), senders, mailbox);
-            state.membership.obey(member.metrics.control());
+            state.membership.obey(member.control());
             routeBootstrapFrames(state.membership, state.membership);
             if (standing != null)
             {

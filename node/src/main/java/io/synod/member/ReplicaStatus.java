@@ -145,7 +145,7 @@ final class ReplicaStatus
         // Unlike the metric, this names the leader even if it is silent.
         status.leaderBallot = replica.leaderBallot();
         status.faultySlots = journal.faultyCount();
-        status.isSealed = metrics.control().isSealInEffect(view.acceptedThrough(), replica.decidedThrough());
+        status.isSealed = member.control().isSealInEffect(view.acceptedThrough(), replica.decidedThrough());
         status.hasHole = view.hasHole();
         final long members = current.get().members();
         for (int id = MemberSet.first(members); id != MemberSet.NOBODY; id = MemberSet.next(members, id))

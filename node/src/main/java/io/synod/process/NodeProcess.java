@@ -53,6 +53,7 @@ import io.synod.member.clients.NodeStreams;
 import io.synod.member.config.LiveOptions;
 import io.synod.member.config.MemberConfig;
 import io.synod.member.config.StartRules;
+import io.synod.member.membership.MemberControl;
 import io.synod.member.metrics.MemberMetrics;
 import io.synod.member.metrics.Metric;
 import io.synod.member.peers.NodeRecords;
@@ -115,7 +116,7 @@ public final class NodeProcess implements AutoCloseable
     private final StallWatch stalls;
     private final DiskScan scan;
     private final GateWatch gateWatch;
-    private final SkipDesk skips;
+    private final SkipCoordinator skips;
     private NodeLog log;
     /** The threads' runners, in closing order. The syncer is last, so that it syncs everything the others wrote. */
     private final List<AgentRunner> runners = new ArrayList<>();
@@ -178,7 +179,7 @@ public final class NodeProcess implements AutoCloseable
         }
         driver.probes().reply(() -> new Probe.Reply(
             memberId, config.clusterName(), duty.membersNotMet(), member.metrics().alarms().worst()));
-        skips = new SkipDesk(
+        skips = new SkipCoordinator(
             member, mailbox, this::stuckMethod, manager, new CallQueue("synod-skips-" + memberId, errorLog::record));
         observer.onTick(skips);
         addRunners(machine, cycle);
@@ -206,7 +207,7 @@ public final class NodeProcess implements AutoCloseable
         }
         return new ReplicaManager(
             new NodeContext(config.member(), streams, heap, config.divergences(), errorLog::record,
-            faults::onError, member.wiring().gate(), member.wiring().clock()), member.metrics(), replica);
+            faults::onError, member.wiring().gate(), member.wiring().clock()), member, replica);
     }
 
     private void addRunners(final ReplicatedStateMachine machine, final DutyCycle cycle)
@@ -346,7 +347,7 @@ public final class NodeProcess implements AutoCloseable
             driver = TransportDriver.launch(memberConfig.transport(), new ClientErrorLimit(errorLog::record));
             streams = NodeStreams.open(memberConfig, driver);
             member = new Member(memberConfig, journal,
-                new MemberMetrics(file.countersMetadata(), file.countersValues()),
+                new MemberMetrics(file.countersMetadata(), file.countersValues()), new MemberControl(),
                 new MemberWiring(streams, streams.peers(), new Sleeper(), new Sleeper(),
                 new SnapshotThreads(memberConfig.memberId()), errorLog::record, LogScope.DEFAULT,
                 new PeerGate(records, PendingMounts.OF_SYSTEM.volumeOf(memberConfig.directory(), memberConfig.start()),

@@ -119,7 +119,7 @@ final class ManualPlacement implements AutoCloseable
     int endEpoch(final int id, final int epoch)
     {
         Arrays.stream(nodes).forEach(node -> node.replicaManager().log(id).change(epoch, null));
-        return nodes[0].replicaManager().log(id).metrics().control().membership().epoch();
+        return nodes[0].replicaManager().log(id).control().membership().epoch();
     }
 
     OptionalLong localEnd(final int node, final int id)

@@ -6,7 +6,7 @@ import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
 import io.synod.LogOptions;
-import io.synod.member.metrics.MemberControl;
+import io.synod.member.membership.MemberControl;
 import io.synod.simulator.mutant.TestScript;
 import io.synod.spi.Seal;
 

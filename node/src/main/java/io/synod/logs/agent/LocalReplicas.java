@@ -19,7 +19,7 @@ import io.synod.failure.Reason;
 import io.synod.logs.LogPlan;
 import io.synod.logs.NamedReplica;
 import io.synod.logs.ReplicaManager;
-import io.synod.member.metrics.MemberMetrics;
+import io.synod.member.membership.MemberControl;
 import io.synod.member.metrics.Metric;
 import io.synod.protocol.MemberSet;
 import io.synod.quorum.Membership;
@@ -63,13 +63,13 @@ final class LocalReplicas implements Replicas, Salvage
     public Local nodes()
     {
         return new Local(
-            false, false, MemberSet.EMPTY, membershipOf(manager.nodes()), false, manager.nodes().get(Metric.HEARS),
-            null, false);
+            false, false, MemberSet.EMPTY, membershipOf(manager.nodesControl()), false,
+            manager.nodes().get(Metric.HEARS), null, false);
     }
 
-    private static LogMembership membershipOf(final MemberMetrics metrics)
+    private static LogMembership membershipOf(final MemberControl control)
     {
-        final Membership members = metrics.control().membership();
+        final Membership members = control.membership();
         return members == null ? LogMembership.NONE :
             new LogMembership(members.epoch(), members.voters(), members.learners());
     }
@@ -83,7 +83,7 @@ final class LocalReplicas implements Replicas, Salvage
     @Override
     public Site site()
     {
-        final int priority = manager.nodes().control().priority(site.priority());
+        final int priority = manager.nodesControl().priority(site.priority());
         return priority == site.priority() ? site : new Site(site.zone(), priority);
     }
 
@@ -93,7 +93,7 @@ final class LocalReplicas implements Replicas, Salvage
         final NamedReplica log = manager.log(id);
         if (log != null)
         {
-            log.metrics().control().mayBeObsolete = false;
+            log.control().mayBeObsolete = false;
         }
     }
 
@@ -143,7 +143,7 @@ final class LocalReplicas implements Replicas, Salvage
         }
         final String cause = fault == null ? null : fault.getMessage() == null ? fault.toString() : fault.getMessage();
         return new Local(
-            false, log.plan().isJoining(), log.plan().founders(), membershipOf(log.metrics()), log.isLeader(),
+            false, log.plan().isJoining(), log.plan().founders(), membershipOf(log.control()), log.isLeader(),
             log.metrics().get(Metric.HEARS), cause, log.isRemoved());
     }
 
@@ -151,7 +151,7 @@ final class LocalReplicas implements Replicas, Salvage
     public long stranded(final int id)
     {
         final NamedReplica log = manager.log(id);
-        return log == null ? MemberSet.EMPTY : log.metrics().control().stranded;
+        return log == null ? MemberSet.EMPTY : log.control().stranded;
     }
 
     @Override
@@ -168,7 +168,7 @@ final class LocalReplicas implements Replicas, Salvage
         final NamedReplica log = manager.log(entry.id());
         if (log != null && entry.wanted().leader() == memberId)
         {
-            log.metrics().control().leadFirst();
+            log.control().leadFirst();
         }
     }
 

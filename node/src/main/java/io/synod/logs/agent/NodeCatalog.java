@@ -61,7 +61,7 @@ public final class NodeCatalog implements AutoCloseable
 
     public void start()
     {
-        manager.nodes().control().removeOnlyIf(agent::mayRemove);
+        manager.nodesControl().removeOnlyIf(agent::mayRemove);
         imports.deleteIncomplete();
         manager.start(log ->
             log.plan().id() == Catalog.ID ? agent.newMachine(machines::hasReader) : machines.create(log));

@@ -9,7 +9,6 @@ import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 
 import io.synod.member.config.MemberConfig;
-import io.synod.member.metrics.MemberControl;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.ConfigException.Prospect;

@@ -44,7 +44,6 @@ public final class MemberMetrics
     private final AtomicCounter[] counters;
     private final Alarms alarms = new Alarms();
     private final ElectionCauses elections = new ElectionCauses(this);
-    private final MemberControl control = new MemberControl();
     private volatile String members = "";
     private volatile NamedLogsStatus namedLogs;
     private volatile PlacementStatus placement = PlacementStatus.EMPTY;
@@ -244,12 +243,6 @@ public final class MemberMetrics
     public Alarms alarms()
     {
         return alarms;
-    }
-
-    /** Lets the node's other threads read and change the membership. Not in shared memory. */
-    public MemberControl control()
-    {
-        return control;
     }
 
     /** Why leaders have changed. Thread-safe; not in shared memory. */

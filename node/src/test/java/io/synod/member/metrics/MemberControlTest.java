@@ -5,6 +5,7 @@ import java.util.List;
 
 import org.junit.jupiter.api.Test;
 
+import io.synod.member.membership.MemberControl;
 import io.synod.member.metrics.MemberControl.Order;
 import io.synod.transport.client.MemberOrder;
 

@@ -11,6 +11,7 @@ import io.synod.applier.BadSteps;
 import io.synod.logs.NamedReplica;
 import io.synod.logs.ReplicaManager;
 import io.synod.member.Member;
+import io.synod.member.membership.MemberControl;
 import io.synod.member.metrics.MemberMetrics;
 import io.synod.member.metrics.Metric;
 import io.synod.protocol.MemberSet;
@@ -23,11 +24,12 @@ import io.synod.transport.client.SkipStatus;
  * The node's side of {@code synod skip}. It passes an operator's requests to the right log, has the files of all logs
  * written in the background, and restarts the replicas of named logs that have begun a skipped step.
  */
-final class SkipDesk implements Runnable, AutoCloseable
+final class SkipCoordinator implements Runnable, AutoCloseable
 {
     private static final long INTERVAL_NS = 500_000_000L;
 
     private final MemberMetrics mainMetrics;
+    private final MemberControl mainControl;
     /** Null without a state machine in the main log. */
     private final ApplierMailbox main;
     private final Supplier<MachineMethod> mainStuckMethod;
@@ -37,7 +39,7 @@ final class SkipDesk implements Runnable, AutoCloseable
     private long checkedNs = System.nanoTime();
     private boolean isClosed;
 
-    SkipDesk(
+    SkipCoordinator(
         final Member member,
         final ApplierMailbox main,
         final Supplier<MachineMethod> mainStuckMethod,
@@ -49,7 +51,8 @@ final class SkipDesk implements Runnable, AutoCloseable
         this.mainStuckMethod = mainStuckMethod;
         this.manager = manager;
         this.disk = disk;
-        mainMetrics.control().skips = this::onRequest;
+        mainControl = member.control();
+        mainControl.skips = this::onRequest;
     }
 
     /** Runs on the replica thread. */
@@ -57,15 +60,16 @@ final class SkipDesk implements Runnable, AutoCloseable
     {
         if (request.logId() == 0)
         {
-            return answer(request, main == null ? null : main.health().badSteps(), mainMetrics);
+            return answer(request, main == null ? null : main.health().badSteps(), mainMetrics, mainControl);
         }
         final NamedReplica log = manager == null ? null : manager.log(request.logId());
-        return log == null ? SkipStatus.NO_MACHINE : answer(request, log.badSteps(), log.metrics());
+        return log == null ? SkipStatus.NO_MACHINE : answer(request, log.badSteps(), log.metrics(), log.control());
     }
 
-    private static SkipStatus answer(final SkipRequest request, final BadSteps steps, final MemberMetrics metrics)
+    private static SkipStatus answer(
+        final SkipRequest request, final BadSteps steps, final MemberMetrics metrics, final MemberControl control)
     {
-        final Membership membership = metrics.control().membership();
+        final Membership membership = control.membership();
         return steps == null ? SkipStatus.NO_MACHINE : steps.onRequest(
             request, metrics.get(Metric.APPLIED_SEQUENCE), membership == null ? MemberSet.EMPTY : membership.voters());
     }

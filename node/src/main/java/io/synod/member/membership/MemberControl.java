@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.member.metrics;
+package io.synod.member.membership;
 
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
