@@ -82,7 +82,7 @@ final class ClientAppends
             return true;
         }
         connections.use(connection, sessionId, replies);
-        connection.lead(replica.leaderBallot(), requestId);
+        connection.lead(replica.leaderBallot(), requestId, windowOf(connection));
         if (connection.dropped.drops(requestId, nowNs))
         {
             return true;
@@ -97,11 +97,6 @@ final class ClientAppends
         if (isThrottled && !throttle.mayAppend(services.client(), nowNs, onThrottled))
         {
             return onNoCapacity(connection, requestId, nowNs);
-        }
-        if (!connection.isAckDue() && requestId > connection.ackedThrough + windowOf(connection))
-        {
-            // The connection began with a stale request, or some are missing. The session table knows which.
-            connection.ackedThrough = requestId - 1;
         }
         final long result = requestId > connection.ackedThrough + windowOf(connection) ?
             replies.tooMany(sessionId) : count == 1 ? offer(sessionId, requestId, buffer, offset, length) :

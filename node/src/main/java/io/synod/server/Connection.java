@@ -177,9 +177,10 @@ final class Connection
     /**
      * Records the ballot at which a request arrives. At a new ballot, all requests before this one count as
      * acknowledged. Another leader may have acknowledged them, so this member must not wait for the client to resend
-     * them.
+     * them. The same holds for a request beyond the window while none is open: either the connection began with a stale
+     * request, or the session table will find a gap.
      */
-    void lead(final long ballot, final long requestId)
+    void lead(final long ballot, final long requestId, final int window)
     {
         if (ballot != takenBallot)
         {
@@ -187,6 +188,10 @@ final class Connection
             takenThrough = 0;
             ackedThrough = requestId - 1;
             dropped.clear();
+        }
+        else if (!isAckDue() && requestId > ackedThrough + window)
+        {
+            ackedThrough = requestId - 1;
         }
     }
 

@@ -399,11 +399,11 @@ final class ClientServiceTest
         // given: requests up to 2 were answered here, and those up to 40 by others, under other ballots
         final Connection connection = new Connection(CLIENT, "somewhere", told, 0, 2);
         connection.use(7);
-        connection.lead(1L << 8, 1);
+        connection.lead(1L << 8, 1, MAX_IN_FLIGHT);
         connection.ackedThrough = 2;
 
         // when
-        connection.lead(3L << 8, 41);
+        connection.lead(3L << 8, 41, MAX_IN_FLIGHT);
 
         // then
         assertEquals(40, connection.ackedThrough);

@@ -3,10 +3,13 @@ package io.synod.simulator;
 
 import java.util.function.Consumer;
 
+import io.synod.annotation.Internal;
+
 /**
  * All faults of {@link SimRun}, with clients that append in bursts and have more requests in flight than the members
  * remember one by one. A request whose sequence the members forget too early is never acknowledged.
  */
+@Internal
 public final class WideWindowsRun
 {
     private WideWindowsRun()

@@ -32,7 +32,8 @@ final class ClientMutants
             ""),
         Mutant.of("Responses under another ballot stay valid", "5, V3", "server/Connection.java",
             "        if (ballot != takenBallot)\n",
-            "        if (takenBallot == Ballot.NONE)\n"),
+            "        if (takenBallot == Ballot.NONE)\n")
+            .and("!isAckDue() && requestId > ackedThrough + window", "false"),
         Mutant.of("A client learns of its session before it is decided", "5, I14", PROPOSAL,
             "return slot <= replica.decidedThrough() ? slot : NONE;",
             "return slot;"),

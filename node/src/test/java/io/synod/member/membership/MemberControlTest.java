@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.member.metrics;
+package io.synod.member.membership;
 
 import java.util.List;
 
 import org.junit.jupiter.api.Test;
 
 import io.synod.member.membership.MemberControl;
-import io.synod.member.metrics.MemberControl.Order;
+import io.synod.member.membership.MemberControl.Order;
 import io.synod.transport.client.MemberOrder;
 
 import static io.synod.transport.client.MemberChange.TRANSFER;
