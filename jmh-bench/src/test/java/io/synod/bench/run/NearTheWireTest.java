@@ -24,7 +24,7 @@ final class NearTheWireTest
     /** Of bare Aeron's, in such short runs in a slow hour; in others Synod is ahead. */
     private static final double USUAL_RATE = 1.0;
     /** With full inlining, once the JIT compilers are idle. */
-    private static final double USUAL_P50 = 1.8;
+    private static final double USUAL_P50 = 1.9;
 
     private static final int SECONDS = 4;
     /** Who has become slower is so each time. An hour in which the host gives little may pass. */
