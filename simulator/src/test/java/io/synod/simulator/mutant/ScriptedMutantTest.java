@@ -87,7 +87,7 @@ final class ScriptedMutantTest
     private static final Mutant FLOODING_FILLS = Mutant.of(
         "A former leader's fills flood the stream", "13, B4", "transport/BulkPacer.java", " && isWaiting)", ")");
 
-    private static final String CONTROL = "member/metrics/MemberControl.java";
+    private static final String CONTROL = "member/membership/MemberControl.java";
     private static final String SEAL = "live-restore.md, converting";
 
     private static final List<Mutant> HOLDS = List.of(
