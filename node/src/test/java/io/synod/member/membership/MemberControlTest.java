@@ -5,7 +5,6 @@ import java.util.List;
 
 import org.junit.jupiter.api.Test;
 
-import io.synod.member.membership.MemberControl;
 import io.synod.member.membership.MemberControl.Order;
 import io.synod.transport.client.MemberOrder;
 

@@ -7,7 +7,6 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-import io.synod.member.membership.MemberControl;
 import io.synod.scripts.BackfillTest;
 import io.synod.scripts.BulkPacerTest;
 import io.synod.scripts.ClusterClockTest;
