@@ -102,6 +102,13 @@ public final class SnapshotTransfer implements AutoCloseable
     private void onRequest(final SnapshotMailbox.Request asked)
     {
         Sending sending = sendings.stream().filter(each -> each.peer == asked.peer()).findFirst().orElse(null);
+        if (sending != null && isRepeated(sending, asked))
+        {
+            verify(sending.reader.info());
+            end(sending);
+            sending = null;
+        }
+
         if (sending != null && sending.reader.info().digest() != asked.digest())
         {
             end(sending);
@@ -120,6 +127,30 @@ public final class SnapshotTransfer implements AutoCloseable
             sending.offset = from == sending.limit ? sending.offset : from;
             sending.limit = Math.min(sending.reader.info().length(), from + SnapshotFetch.WINDOW_LENGTH);
             sending.askedNs = nowNs;
+        }
+    }
+
+    /** Whether the peer was sent a whole snapshot that it still needs, and starts again. */
+    private static boolean isRepeated(final Sending sending, final SnapshotMailbox.Request asked)
+    {
+        final SnapshotInfo info = sending.reader.info();
+        return sending.offset == info.length() && asked.neededSlot() <= info.head().slot() &&
+            (asked.digest() != info.digest() || asked.offset() == 0);
+    }
+
+    /**
+     * Pieces are sent unchecked, so the peer may have rejected a snapshot that has decayed here. The store then stops
+     * listing it, and the member replaces it.
+     */
+    private void verify(final SnapshotInfo info)
+    {
+        try
+        {
+            store.verify(info);
+        }
+        catch (final IOException damaged)
+        {
+            reports.accept(damaged);
         }
     }
 
