@@ -21,7 +21,7 @@ import io.synod.transport.keys.Session;
  * from clients that share its media driver. Responses go to the streams that the clients name.
  */
 @Internal
-public final class ClientIngress implements AutoCloseable
+public final class ClientIngress implements ClientStreams, AutoCloseable
 {
     /** How many streams may have long Aeron term buffers, which take 24 MiB per stream. The others keep short ones. */
     private static final int MAX_GROWN_STREAMS = 4;
@@ -75,6 +75,7 @@ public final class ClientIngress implements AutoCloseable
     }
 
     /** Passes received requests to a handler, and continues to open links. Returns the number of fragments read. */
+    @Override
     public int poll(final ControlledFrameHandler handler, final int fragmentLimit)
     {
         if (!opening.isEmpty())
@@ -110,6 +111,7 @@ public final class ClientIngress implements AutoCloseable
     }
 
     /** Returns the sender of the frame that {@link #poll} is passing; without a key file, {@link Party#MEMBER}. */
+    @Override
     public Party sender()
     {
         final Session client = requests.sender(driver.sealed);
@@ -117,6 +119,7 @@ public final class ClientIngress implements AutoCloseable
     }
 
     /** Whether clients without credentials are served. */
+    @Override
     public boolean isOpen()
     {
         return driver.keys() == null || driver.keys().isOpen();
@@ -143,6 +146,7 @@ public final class ClientIngress implements AutoCloseable
      *
      * @return a link that is not connected yet, or null if the channel or the stream id is rejected.
      */
+    @Override
     public ResponseLink openResponse(final String channel, final int streamId, final int termLength)
     {
         return open(channel, streamId, termLength, noLongTerms);
@@ -152,6 +156,7 @@ public final class ClientIngress implements AutoCloseable
      * As {@link #openResponse}, for a {@link CommandsStream}. Its Aeron term buffers are enlarged while they limit the
      * throughput to a distant client.
      */
+    @Override
     public ResponseLink openCommands(final String channel, final int streamId, final int termLength)
     {
         return open(channel, streamId, termLength, longTerms);

@@ -14,7 +14,6 @@ import io.synod.protocol.Ballot;
 import io.synod.protocol.InvariantViolation;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Verify;
-import io.synod.transport.FrameSink;
 import io.synod.transport.client.LinkStatus;
 import io.synod.transport.driver.DriverContexts;
 import io.synod.transport.driver.PathFlow;
@@ -26,7 +25,7 @@ import io.synod.transport.driver.StreamIds;
  * receives from all of them. The streams connect automatically when a peer starts or restarts.
  */
 @Internal
-public final class PeerChannels implements FrameSink, AutoCloseable
+public final class PeerChannels implements PeerLinks, AutoCloseable
 {
     private final PeerStreams[] streams = new PeerStreams[Ballot.MAX_MEMBER_ID + 1];
     private final MemberAddress[] addresses = new MemberAddress[Ballot.MAX_MEMBER_ID + 1];
@@ -73,6 +72,7 @@ public final class PeerChannels implements FrameSink, AutoCloseable
     }
 
     /** Opens the streams to a peer, or reopens them if its address has changed. */
+    @Override
     public void open(final MemberAddress peer)
     {
         if (!peer.equals(addresses[peer.memberId()]))
@@ -84,6 +84,7 @@ public final class PeerChannels implements FrameSink, AutoCloseable
     }
 
     /** Resolves a silent peer's host again, in case its address has changed. Does not block. */
+    @Override
     public void findAgain(final int memberId)
     {
         if (streams[memberId] != null)
@@ -100,6 +101,7 @@ public final class PeerChannels implements FrameSink, AutoCloseable
     }
 
     /** Closes the streams to a peer, if there are any. */
+    @Override
     public void close(final int memberId)
     {
         CloseHelper.close(streams[memberId]);
@@ -123,6 +125,7 @@ public final class PeerChannels implements FrameSink, AutoCloseable
     }
 
     /** Drops all frames for the peers in a {@link MemberSet}, until the next call. */
+    @Override
     public void mute(final long peers)
     {
         muted = peers;
@@ -142,6 +145,7 @@ public final class PeerChannels implements FrameSink, AutoCloseable
      * Passes received frames to a handler, and continues to connect to peers. Returns the number of fragments read: a
      * frame that is longer than a datagram has several.
      */
+    @Override
     public int poll(final FrameHandler handler, final int fragmentLimit)
     {
         for (final PeerStreams peer : streams)
@@ -165,6 +169,7 @@ public final class PeerChannels implements FrameSink, AutoCloseable
      * Returns the measurements of the links whose round-trip time is known; none if the media driver runs in another
      * process. Any thread may call this, but a thread other than the owner may briefly miss a new link.
      */
+    @Override
     public List<LinkStatus> links()
     {
         final List<LinkStatus> links = new ArrayList<>();

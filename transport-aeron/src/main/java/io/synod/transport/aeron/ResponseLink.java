@@ -9,7 +9,6 @@ import io.aeron.ExclusivePublication;
 import org.agrona.DirectBuffer;
 
 import io.synod.annotation.Internal;
-import io.synod.transport.client.LinkSink;
 import io.synod.transport.driver.StreamFlow;
 import io.synod.transport.driver.StreamFlows;
 
@@ -21,7 +20,7 @@ import io.synod.transport.driver.StreamFlows;
  * A failed link is not reopened, because a client that is still running requests a new one.
  */
 @Internal
-public final class ResponseLink implements LinkSink, AutoCloseable
+public final class ResponseLink implements ResponseStream
 {
     /**
      * A link without a receiver gets a new publication after this time. By default, the member disconnects a silent
@@ -102,6 +101,7 @@ public final class ResponseLink implements LinkSink, AutoCloseable
      * Like {@link #offer}, but leaves only a few round trips' worth of frames unsent. On a narrow link, a full stream
      * would take a minute to drain after its subscription has ended, and would delay all others for that long.
      */
+    @Override
     public boolean offerPaced(
         final DirectBuffer head,
         final int headLength,
@@ -146,6 +146,7 @@ public final class ResponseLink implements LinkSink, AutoCloseable
      * Whether the stream is connected; false before the client has answered, and after five seconds of silence. Only
      * for the thread that offers.
      */
+    @Override
     public boolean isConnected()
     {
         final ExclusivePublication current = publications.toSend();
@@ -153,6 +154,7 @@ public final class ResponseLink implements LinkSink, AutoCloseable
     }
 
     /** Whether the link could not be opened or is permanently lost, and must be closed. Either thread may call this. */
+    @Override
     public boolean isFailed()
     {
         return isFailed;
