@@ -4,14 +4,12 @@ package io.synod.backup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.stream.Stream;
 
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
-import org.agrona.concurrent.SystemNanoClock;
 
 import io.synod.journal.DiskStorage;
 import io.synod.journal.Durability;
@@ -22,7 +20,6 @@ import io.synod.journal.Syncer;
 import io.synod.port.Journal;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.Entry;
-import io.synod.snapshot.DiskSnapshotStorage;
 import io.synod.snapshot.IncomingSnapshot;
 import io.synod.snapshot.SnapshotStore;
 
@@ -95,8 +92,25 @@ public final class Restore implements BackupCheck.Contents, AutoCloseable
         final Path directory,
         final JournalConfig config,
         final long throughSequence,
-        final Rest rest)
-        throws IOException
+        final Rest rest) throws IOException
+    {
+        return restore(file, directory, config, throughSequence, rest, new SystemDisks());
+    }
+
+    /** Restores a whole backup on the given disks. */
+    public static BackupSummary restore(
+        final Path file, final Path directory, final JournalConfig config, final Disks disks) throws IOException
+    {
+        return restore(BackupInput.of(file), directory, config, ALL, () -> {}, disks);
+    }
+
+    private static BackupSummary restore(
+        final BackupInput file,
+        final Path directory,
+        final JournalConfig config,
+        final long throughSequence,
+        final Rest rest,
+        final Disks disks) throws IOException
     {
         requireEmpty(directory);
         final BackupSummary backup = BackupReader.verify(file);
@@ -107,12 +121,12 @@ public final class Restore implements BackupCheck.Contents, AutoCloseable
         final long through = throughSequence == backup.lastSequence() ? ALL : throughSequence;
         DiskStorage.makeDirectory(directory);
         RestoreMark.begin(directory);
-        final SecureRandom random = new SecureRandom();
         final long nextSlot;
-        try (MappedJournal journal = MappedJournal.open(DiskStorage.open(directory.resolve(JOURNAL)),
-            config.withDurability(Durability.FLUSHED), new Incarnation(random.nextLong(), random.nextLong()));
-            SnapshotStore snapshots = SnapshotStore.open(new DiskSnapshotStorage(directory), true);
-            Restore restore = new Restore(journal, journal.syncer(), SystemNanoClock.INSTANCE, snapshots, through))
+        try (MappedJournal journal = MappedJournal.open(disks.openJournal(directory.resolve(JOURNAL)),
+            config.withDurability(Durability.FLUSHED), new Incarnation(disks.randomLong(), disks.randomLong()));
+            SnapshotStore snapshots = SnapshotStore.open(disks.openSnapshots(directory), true);
+            Restore restore = new Restore(
+                disks.forRestore(directory, journal), journal.syncer(), disks, snapshots, through))
         {
             restore.begin(backup.head());
             BackupReader.read(file, restore);

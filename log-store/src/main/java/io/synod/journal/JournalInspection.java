@@ -84,6 +84,13 @@ public final class JournalInspection implements AutoCloseable
             directory, new ReadOnlyDirectory(directory, writtenAhead(directory, identity.logId())), identity);
     }
 
+    /** Inspects a journal on any storage, without a write-ahead file. {@code directory} names it in errors. */
+    public static JournalInspection open(final Path directory, final ReadableStorage storage)
+    {
+        requireJournal(directory, storage.list());
+        return new JournalInspection(directory, storage, Identity.read(storage));
+    }
+
     /**
      * Returns this journal's bytes in the write-ahead file that all named logs share. The next startup will copy them
      * into the journal. The list is empty for the main log, and while a process has the journal open.
