@@ -26,7 +26,7 @@ public final class ApplierMailbox
     }
 
     /** The default ring sizes. The rings of a named log start small, and grow up to these sizes. */
-    private static final Lengths DEFAULT_LENGTHS =
+    public static final Lengths DEFAULT_LENGTHS =
         new Lengths(1 << 20, 1 << 17, 1 << 20, AnswerLimits.MAX_PART_LENGTH);
 
     private static final int SMALL_RING_LENGTH = 256;
@@ -57,7 +57,8 @@ public final class ApplierMailbox
         this(reports, replica, new Sleeper(), lengths, false);
     }
 
-    private ApplierMailbox(
+    /** With {@code isSmall}, the rings start short and grow to their lengths, as for one of many logs. */
+    public ApplierMailbox(
         final Consumer<Throwable> reports,
         final Sleeper replica,
         final Sleeper applier,
@@ -74,21 +75,18 @@ public final class ApplierMailbox
     }
 
     /**
-     * Creates a mailbox whose buffers start small and grow on demand, for a node with many state machines. These
-     * machines share the thread {@code applier}, which is woken when this machine has work.
-     */
-    public static ApplierMailbox small(final Consumer<Throwable> reports, final Sleeper replica, final Sleeper applier)
-    {
-        return new ApplierMailbox(reports, replica, applier, DEFAULT_LENGTHS, true);
-    }
-
-    /**
      * Stops the replica thread from applying short commands itself. Call this after the applier is created, and before
      * the replica runs.
      */
     public void keepOffReplicaThread()
     {
-        shortWork = decided -> false;
+        applyShortOnlyIf(decided -> false);
+    }
+
+    /** Lets the replica thread apply commands only if the last decided slot passes a test. */
+    public void applyShortOnlyIf(final LongPredicate test)
+    {
+        shortWork = test.and(shortWork);
     }
 
     /** Sets whether new versions are activated without an operator. Call this before the replica runs. */

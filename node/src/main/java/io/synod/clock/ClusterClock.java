@@ -26,6 +26,8 @@ public final class ClusterClock implements ExpiryClock
     /** Clocks agree if they differ by no more than this, plus the error of the readings. */
     public static final long TOLERANCE_NS = 250_000_000L;
 
+    /** How long a member without an agreed time waits for the clocks of absent members. */
+    public static final long PATIENCE_NS = ClockExchange.PATIENCE_NS;
     private static final long REVIEW_INTERVAL_NS = 100_000_000L;
     /** A greater change of the wall clock against the monotonic clock is reviewed at once. */
     private static final long STEP_NS = 10_000_000L;
@@ -47,7 +49,7 @@ public final class ClusterClock implements ExpiryClock
     private final NanoClock monotonic;
     private final EpochNanoClock wall;
     private final Readings readings = new Readings();
-    private final TimeDoubt doubt = new TimeDoubt();
+    private final UncheckedTime unchecked = new UncheckedTime();
     /** Null until the member takes part in the main log. */
     private ClockExchange exchange;
     private long connectedNs;
@@ -134,11 +136,11 @@ public final class ClusterClock implements ExpiryClock
         }
         if (basis == Basis.AGREEMENT)
         {
-            doubt.onAgreedTime(timeNs);
+            unchecked.onAgreedTime(timeNs);
         }
         else if (hasUsedUncheckedTime)
         {
-            doubt.onUncheckedTime(Math.min(Math.max(timeNs, logTimeNs), ClockInbox.MAX_TIME_NS));
+            unchecked.onUncheckedTime(Math.min(Math.max(timeNs, logTimeNs), ClockInbox.MAX_TIME_NS));
         }
         if (!isDue)
         {
@@ -247,7 +249,7 @@ public final class ClusterClock implements ExpiryClock
         final long pastNs = basis == Basis.AGREEMENT ? timeNs : nowNs + pastOffsetNs;
         // Commands from the future were written after replicated time had run ahead, so only it can measure their age.
         final boolean isFromFuture = basis != Basis.DISPUTE && oldestNs > pastNs;
-        return isFromFuture ? replicatedNs : Math.min(replicatedNs, pastNs - doubt.delayOf(oldestNs));
+        return isFromFuture ? replicatedNs : Math.min(replicatedNs, pastNs - unchecked.delayOf(oldestNs));
     }
 
     // Called by any thread.
@@ -264,9 +266,9 @@ public final class ClusterClock implements ExpiryClock
         return currentTimeMs() + TimeUnit.NANOSECONDS.toMillis(rivalLeadNs);
     }
 
-    public TimeDoubt doubt()
+    public UncheckedTime unchecked()
     {
-        return doubt;
+        return unchecked;
     }
 
     /** A time that the majority's clocks have certainly reached, in nanoseconds since 1970; 0 if none is known. */

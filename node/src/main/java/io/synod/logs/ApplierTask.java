@@ -61,7 +61,12 @@ final class ApplierTask extends AgentTask
         {
             return 0;
         }
-        final ApplierThreads.Worker worker = (ApplierThreads.Worker)Thread.currentThread();
+        if (!(Thread.currentThread() instanceof ApplierThreads.Worker worker))
+        {
+            // The simulator has no thread that a watchdog could replace.
+            return super.work(nowNs);
+        }
+
         final long step = worker.enter(this);
         final int workCount = super.work(nowNs);
         worker.exit(step);

@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import org.agrona.LangUtil;
+import org.agrona.concurrent.NanoClock;
 
 import io.synod.SynodException;
 import io.synod.failure.Reason;
@@ -23,13 +24,19 @@ final class GuardedStartup
     private static final long CHECK_MS = 200;
 
     private final ThreadPoolExecutor disk;
+    private final NanoClock clock;
     private final BooleanSupplier isClosed;
     private final Consumer<Throwable> reports;
     /** Null unless a call is running. */
     private volatile StuckCallDetector watch;
 
-    GuardedStartup(final ThreadPoolExecutor disk, final BooleanSupplier isClosed, final Consumer<Throwable> reports)
+    GuardedStartup(
+        final ThreadPoolExecutor disk,
+        final NanoClock clock,
+        final BooleanSupplier isClosed,
+        final Consumer<Throwable> reports)
     {
+        this.clock = clock;
         this.disk = disk;
         this.isClosed = isClosed;
         this.reports = reports;
@@ -43,7 +50,7 @@ final class GuardedStartup
         thread.start();
         try
         {
-            watch = new StuckCallDetector(thread, what, reports, System.nanoTime());
+            watch = new StuckCallDetector(thread, what, reports, clock.nanoTime());
             if (!await(thread, watch::isStuck))
             {
                 awaitStuck(thread, what);
@@ -89,7 +96,7 @@ final class GuardedStartup
         while (thread.isAlive() && !givesUp.getAsBoolean())
         {
             thread.join(CHECK_MS);
-            watch.check(0, System.nanoTime());
+            watch.check(0, clock.nanoTime());
         }
         return !thread.isAlive();
     }

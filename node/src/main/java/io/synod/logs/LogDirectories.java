@@ -5,16 +5,16 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.agrona.IoUtil;
-
 import io.synod.LogOptions;
+import io.synod.backup.Disks;
+import io.synod.environment.FileTrees;
+import io.synod.environment.NodeEnvironment;
 import io.synod.journal.DiskReserves;
 import io.synod.journal.DiskStorage;
 import io.synod.journal.SharedDescriptors;
@@ -53,6 +53,7 @@ public final class LogDirectories
     private static final int MIN_WRITE_AHEAD_LENGTH = 1 << 20;
 
     private final Path root;
+    private final Disks disks;
 
     /** Creates a replica's directory. The builder may create a temporary file at {@code scratch}. */
     @FunctionalInterface
@@ -64,6 +65,12 @@ public final class LogDirectories
     /** Creates nothing on the disk. */
     public LogDirectories(final Path dataDirectory)
     {
+        this(dataDirectory, NodeEnvironment.SYSTEM);
+    }
+
+    LogDirectories(final Path dataDirectory, final Disks disks)
+    {
+        this.disks = disks;
         root = dataDirectory.resolve("logs");
     }
 
@@ -171,9 +178,9 @@ public final class LogDirectories
         if (Files.exists(directory))
         {
             final Path deleted = root.resolve(id + DELETED);
-            IoUtil.delete(deleted.toFile(), false);
+            FileTrees.delete(deleted);
             rename(directory, deleted);
-            IoUtil.delete(deleted.toFile(), false);
+            FileTrees.delete(deleted);
         }
     }
 
@@ -202,7 +209,7 @@ public final class LogDirectories
     {
         final Path scratch = root.resolve(plan.id() + SCRATCH);
         final Path replica = scratch.resolve("replica");
-        IoUtil.delete(scratch.toFile(), false);
+        FileTrees.delete(scratch);
         try
         {
             DiskStorage.makeDirectory(scratch);
@@ -212,7 +219,7 @@ public final class LogDirectories
         }
         finally
         {
-            IoUtil.delete(scratch.toFile(), true);
+            FileTrees.tryDelete(scratch);
         }
         finishRebuild(plan.id());
     }
@@ -237,9 +244,9 @@ public final class LogDirectories
         final Set<Integer> withJournal =
             allIds().stream().filter(id -> Files.isDirectory(journalOf(id))).collect(Collectors.toSet());
         final int length = Math.max(MIN_WRITE_AHEAD_LENGTH, Math.min(WRITE_AHEAD_LENGTH, nodesSegmentLength / 4));
-        return WriteAhead.open(DiskStorage.openSmall(root, new SharedDescriptors(2)), length,
-            new SecureRandom().nextLong(), withJournal,
-            id -> DiskStorage.openSmall(journalOf(id), new SharedDescriptors(1)).reserving(reserves, false));
+        return WriteAhead.open(disks.openSmallJournal(root, new SharedDescriptors(2), null, false), length,
+            disks.randomLong(), withJournal,
+            id -> disks.openSmallJournal(journalOf(id), new SharedDescriptors(1), reserves, false));
     }
 
     private Path journalOf(final int id)
@@ -250,8 +257,11 @@ public final class LogDirectories
     /** Completes the deletions and rebuilds that a crash has interrupted, and deletes incomplete rebuilds. */
     void finishDeletions() throws IOException
     {
-        names("[0-9]+(\\" + DELETED + "|\\" + SCRATCH + ")")
-            .forEach(name -> IoUtil.delete(root.resolve(name).toFile(), false));
+        for (final String name : names("[0-9]+(\\" + DELETED + "|\\" + SCRATCH + ")"))
+        {
+            FileTrees.delete(root.resolve(name));
+        }
+
         for (final int id : idsWith(REBUILT))
         {
             finishRebuild(id);

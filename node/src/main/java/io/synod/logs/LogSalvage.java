@@ -96,7 +96,7 @@ public final class LogSalvage
     {
         return CompletableFuture.supplyAsync(() ->
         {
-            try (Survivor survivor = Survivor.openOwn(directories.of(id)))
+            try (Survivor survivor = Survivor.openOwn(directories.of(id), context.node().environment()))
             {
                 return reader.apply(survivor);
             }
@@ -144,14 +144,15 @@ public final class LogSalvage
 
     private void restore(final int id, final Path file, final Path replica, final int epoch) throws IOException
     {
-        try (Survivor survivor = Survivor.openOwn(directories.of(id));
+        try (Survivor survivor = Survivor.openOwn(directories.of(id), context.node().environment());
             BackupWriter writer = BackupWriter.create(file, false))
         {
             survivor.copy(writer);
             writer.finish();
         }
         final MemberConfig node = context.node();
-        Restore.restore(file, replica, NamedConfig.journal(node.journal(), node.replica().limits(), id), Restore.ALL);
+        Restore.restore(file, replica, NamedConfig.journal(node.journal(), node.replica().limits(), id),
+            node.environment());
         Files.delete(file);
         RestoreMark.raiseEpoch(replica, epoch);
     }

@@ -82,7 +82,7 @@ public final class LogSurvey implements Runnable
     private final ReplicaTotal commands = new ReplicaTotal(Metric.COMMANDS);
     private Map<Integer, Long> leaderlessSinceNs = Map.of();
     private long intervalNs = INTERVAL_NS;
-    private long surveyedNs = System.nanoTime() - INTERVAL_NS;
+    private long surveyedNs;
     private volatile String unreadiness = "the member's named logs are starting";
 
     /** {@code catalog} takes the current time and returns the view. {@code logger} writes a log message. */
@@ -90,6 +90,7 @@ public final class LogSurvey implements Runnable
         final ReplicaManager manager, final LongFunction<CatalogView> catalog, final BiConsumer<Level, String> logger)
     {
         this.manager = manager;
+        surveyedNs = manager.environment().nanoTime() - INTERVAL_NS;
         this.catalog = catalog;
         events = new LogEvents(logger);
     }
@@ -109,7 +110,7 @@ public final class LogSurvey implements Runnable
     @Override
     public void run()
     {
-        final long nowNs = System.nanoTime();
+        final long nowNs = manager.environment().nanoTime();
         if (nowNs - surveyedNs >= intervalNs)
         {
             surveyedNs = nowNs;

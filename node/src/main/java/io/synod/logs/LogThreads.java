@@ -3,19 +3,17 @@ package io.synod.logs;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
 
 import org.agrona.concurrent.Agent;
 
+import io.synod.environment.NodeEnvironment;
 import io.synod.journal.DiskReserves;
 import io.synod.journal.WriteAhead;
 import io.synod.member.storage.SnapshotThreads;
-import io.synod.support.Daemon;
 import io.synod.transport.aeron.Sleeper;
 
 /** The threads that all named logs of a node share. {@code NodeProcess} starts the threads for {@link #agents}. */
@@ -28,7 +26,6 @@ public final class LogThreads
 
     /** Logs are opened in parallel: opening mostly waits for fsync, and the file system can batch several fsyncs. */
     private static final int DISK_THREADS = 4;
-    private static final long DISK_THREAD_IDLE_S = 2;
 
     /** An agent that runs the tasks of one kind, and the sleeper of its thread. */
     public record SharedAgent(Agent agent, Sleeper sleeper)
@@ -47,6 +44,7 @@ public final class LogThreads
     final ThreadPoolExecutor disk;
     private final List<SharedAgent> agents = new ArrayList<>();
     private final int memberId;
+    private final NodeEnvironment environment;
 
     /** Null until the {@link ReplicaManager} starts. */
     volatile WriteAhead writeAhead;
@@ -55,26 +53,15 @@ public final class LogThreads
     LogThreads(final NodeContext context)
     {
         memberId = context.node().memberId();
+        environment = context.node().environment();
         final SharedSleeper applier = new SharedSleeper();
         appliers =
             new ApplierThreads(applier.scheduler, applier, "synod-logs-applier-" + memberId, context.nodeFaults());
-        snapshots = new SnapshotThreads(memberId);
-        background = ReplicaExecutor.newThread(memberId);
+        snapshots = new SnapshotThreads(memberId, environment);
+        background = environment.newScheduler("synod-machines-" + memberId);
         feeders = addThread("feeder", () -> reserves == null ? 0 : reserves.refill());
-        syncers = addThread("syncer", () -> writeAhead == null ? 0 : writeAhead.work(System.nanoTime()));
-        disk = new ThreadPoolExecutor(DISK_THREADS, DISK_THREADS, DISK_THREAD_IDLE_S, TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(), task -> newDiskThread(task, context),
-            // Tasks that are submitted after the shutdown can be discarded, because a closing node closes all its logs
-            // itself.
-            new ThreadPoolExecutor.DiscardPolicy());
-        disk.allowCoreThreadTimeOut(true);
-    }
-
-    private Thread newDiskThread(final Runnable task, final NodeContext context)
-    {
-        final Thread thread = new Daemon("synod-logs-disk-" + memberId).newThread(task);
-        thread.setUncaughtExceptionHandler((ended, error) -> context.reports().accept(error));
-        return thread;
+        syncers = addThread("syncer", () -> writeAhead == null ? 0 : writeAhead.work(environment.nanoTime()));
+        disk = environment.newPool("synod-logs-disk-" + memberId, DISK_THREADS, context.reports());
     }
 
     /**
@@ -90,7 +77,7 @@ public final class LogThreads
             @Override
             public int doWork()
             {
-                return scheduler.work(System.nanoTime()) + afterVisits.getAsInt();
+                return scheduler.work(environment.nanoTime()) + afterVisits.getAsInt();
             }
 
             @Override
@@ -141,7 +128,7 @@ public final class LogThreads
     /** Watches the threads that run the application's code. Call this every 20 ms. */
     public void check()
     {
-        final long nowNs = System.nanoTime();
+        final long nowNs = environment.nanoTime();
         appliers.check(nowNs);
         snapshots.check(nowNs);
     }
@@ -150,5 +137,11 @@ public final class LogThreads
     public List<SharedAgent> agents()
     {
         return List.copyOf(agents);
+    }
+
+    /** One iteration of the appliers' thread, on the calling thread and without a watchdog, for the simulator. */
+    public int stepAppliers()
+    {
+        return appliers.scheduler.work(environment.nanoTime());
     }
 }

@@ -62,7 +62,9 @@ public final class NamedConfig
             // Forming the log requires all founders. The catalog decides which members are admitted later.
             new StartRules(plan.isJoining(), false, false, 0),
             node.readLeaseNs(),
-            node.activation());
+            node.activation(),
+            node.tuning(),
+            node.environment());
     }
 
     /**

@@ -5,9 +5,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-import org.agrona.IoUtil;
-
 import io.synod.clock.ClusterClock;
+import io.synod.environment.FileTrees;
 import io.synod.member.Member;
 import io.synod.spi.ReplicaHost;
 
@@ -42,7 +41,7 @@ final class NamedHost implements ReplicaHost
     {
         if (isScratchUsed)
         {
-            IoUtil.delete(scratch.toFile(), true);
+            FileTrees.tryDelete(scratch);
         }
     }
 

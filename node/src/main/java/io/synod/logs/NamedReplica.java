@@ -25,6 +25,7 @@ import io.synod.applier.ApplierMailbox;
 import io.synod.applier.BadSteps;
 import io.synod.applier.MachineHealth;
 import io.synod.backup.RestoreMark;
+import io.synod.environment.NodeEnvironment;
 import io.synod.failure.Reason;
 import io.synod.handle.Closing;
 import io.synod.journal.MappedJournal;
@@ -34,6 +35,7 @@ import io.synod.machine.TrialRestore;
 import io.synod.member.MachineReport;
 import io.synod.member.Member;
 import io.synod.member.MemberDuty;
+import io.synod.member.MemberHost;
 import io.synod.member.clients.MemberWiring;
 import io.synod.member.config.LiveOptions;
 import io.synod.member.config.MemberConfig;
@@ -66,7 +68,7 @@ public final class NamedReplica
 
     private final NodeContext context;
     private final LogThreads threads;
-    private final MemberMetrics metrics = MemberMetrics.unshared();
+    private final MemberMetrics metrics;
     private final MemberControl control = new MemberControl();
     private final ReplicaTask replica;
     private final AgentTask syncer;
@@ -101,6 +103,8 @@ public final class NamedReplica
         this.plan = plan;
         this.context = context;
         this.threads = threads;
+        final NodeEnvironment environment = context.node().environment();
+        metrics = MemberMetrics.unshared(environment);
         replica = new ReplicaTask(threads, router, plan.id(), this::fail);
         syncer = new AgentTask(threads.syncers, this::fail);
         feeder = new AgentTask(threads.feeders, this::fail);
@@ -108,9 +112,10 @@ public final class NamedReplica
         // another log therefore cannot block the catalog.
         applier = plan.id() == LogPlan.CATALOG ? new AgentTask(threads.feeders, this::fail) :
             new ApplierTask(threads.appliers, this::fail, this::report);
-        executor = new ReplicaExecutor(threads.background, this::report);
-        startup = new GuardedStartup(threads.disk, ended::isDone, this::report);
-        host = new NamedHost(this, new LogDirectories(context.node().directory()).of(plan.id()), context.clock());
+        executor = new ReplicaExecutor(threads.background, environment, this::report);
+        startup = new GuardedStartup(threads.disk, environment, ended::isDone, this::report);
+        host = new NamedHost(this, new LogDirectories(context.node().directory(), environment).of(plan.id()),
+            context.clock());
         // The first wake-up registers the replica with its scheduler, so that early frames from other founders are
         // buffered.
         replica.wake();
@@ -120,59 +125,41 @@ public final class NamedReplica
     void open(final MemberConfig config, final ReplicatedStateMachine machine)
     {
         isRestored = RestoreMark.read(config.directory()).origin() != 0;
-        journal = Member.openJournal(config, threads.reserves, plan.id() == LogPlan.CATALOG);
+        journal = MemberHost.openJournal(config, threads.reserves, plan.id() == LogPlan.CATALOG);
         host.deleteScratch();
         journal.shareForces(threads.writeAhead, replica::wake);
-        journal.syncer().onNeeded(syncer::wake);
         journal.repairs().onReport(replica::wake);
-        member = new Member(config, journal, metrics, control,
-            new MemberWiring(context.streams(), replica, syncer, feeder, threads.snapshots, this::report,
-            plan.id() == LogPlan.CATALOG ? LogScope.CATALOG : LogScope.named(plan.name()), context.gate(),
-            context.clock()));
-        final ApplierMailbox mailbox =
-            machine == null ? null : ApplierMailbox.small(this::report, replica, applier);
-        if (machine != null && machine.limit() != null)
-        {
-            machine.limit().onStart(config.memberId(), context.heap().heapBytes());
-            machine.limit().onMaxCommandLength(config.replica().limits().maxCommandLength());
-            mailbox.limit().use(machine.limit());
-            mailbox.limit().share(context.heap());
-        }
-        duty = newDuty(config, mailbox);
-        syncer.start(member.newSyncer( replica::wake));
-        feeder.start(member.newFeeder( replica::wake));
+        final MemberWiring wiring = new MemberWiring(context.streams(), replica, syncer, feeder, threads.snapshots,
+            this::report, plan.id() == LogPlan.CATALOG ? LogScope.CATALOG : LogScope.named(plan.name()), context.gate(),
+            context.clock());
+        final MemberHost assembled = new MemberHost(config, journal, metrics, control, wiring,
+            new MemberHost.Application(machine, trial, context.heap(), replica, applier),
+            context.probes().apply(config));
+        member = assembled.member();
+        duty = assembled.duty();
+        syncer.start(assembled.newSyncer());
+        feeder.start(assembled.newFeeder());
         if (machine != null)
         {
-            startApplier(machine, mailbox);
+            startApplier(assembled);
         }
+
         replica.start(member, duty);
     }
 
-    /**
-     * Creates the {@link MemberDuty}, which runs the replica. Here, a {@link ConfigException} means that the journal
-     * was lost or swapped, because the membership comes from the directory, not from the configuration.
-     */
-    private MemberDuty newDuty(final MemberConfig config, final ApplierMailbox mailbox)
+    private void startApplier(final MemberHost assembled)
     {
-        try
+        final ApplierMailbox mailbox = assembled.mailbox();
+        if (mailbox.limit().hasLimit())
         {
-            return member.newDuty(mailbox);
+            mailbox.limit().share(context.heap());
         }
-        catch (final ConfigException ex)
-        {
-            throw new StorageFault(config.directory().toString(), StorageFault.NO_POSITION,
-                "its journal is missing, or does not belong to its other files", ex).asDamage();
-        }
-    }
 
-    private void startApplier(final ReplicatedStateMachine machine, final ApplierMailbox mailbox)
-    {
-        mailbox.health().trial(trial);
         health = mailbox.health();
-        machineReport = new MachineReport(health, member, this::report);
-        final RevocableReader reader = new RevocableReader(member.newReader());
-        final Agent agent = callAtStartup("onStart of the state machine",
-            () -> member.newApplier(reader, machine, mailbox, context.divergences()));
+        machineReport = assembled.machineReport();
+        final RevocableReader reader = new RevocableReader(assembled.newReader());
+        final Agent agent = callAtStartup(
+            "onStart of the state machine", () -> assembled.newApplier(reader, context.divergences()));
         if (!isMachineTrusted)
         {
             mailbox.keepOffReplicaThread();
@@ -285,7 +272,7 @@ public final class NamedReplica
     {
         threads.errors.incrementAndGet();
         errors.incrementAndGet();
-        final long count = countRecentError(System.nanoTime());
+        final long count = countRecentError(context.node().environment().nanoTime());
         if (count <= MAX_LOGGED_ERRORS)
         {
             final String message = error.getMessage() == null ? error.toString() : error.getMessage();
@@ -523,7 +510,7 @@ public final class NamedReplica
         return duty == null || ((isRestored || !duty.isFirstStart()) && !duty.takesPart());
     }
 
-    /** Asks the replica to propose a change; see {@link io.synod.member.metrics.MemberControl#change}. */
+    /** Asks the replica to propose a change; see {@link MemberControl#change}. */
     public void change(final int epoch, final MemberOrder order)
     {
         control.change(epoch, order);

@@ -2,10 +2,12 @@
 package io.synod.logs;
 
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 import io.synod.applier.DivergenceReports;
 import io.synod.applier.HeapBudget;
 import io.synod.clock.ClusterClock;
+import io.synod.member.MemberProbe;
 import io.synod.member.clients.NodeStreams;
 import io.synod.member.config.MemberConfig;
 import io.synod.member.peers.PeerGate;
@@ -28,6 +30,7 @@ public record NodeContext(
     Consumer<Throwable> reports,
     Consumer<Throwable> nodeFaults,
     PeerGate gate,
-    ClusterClock clock)
+    ClusterClock clock,
+    Function<MemberConfig, MemberProbe> probes)
 {
 }

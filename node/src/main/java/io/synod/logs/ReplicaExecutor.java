@@ -9,14 +9,13 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.RunnableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 import org.agrona.LangUtil;
+import org.agrona.concurrent.NanoClock;
 
 import io.synod.member.storage.StuckCallDetector;
-import io.synod.support.Daemon;
 
 /**
  * Runs the background tasks of one replica on a thread that all logs of the node share. It reports tasks that throw or
@@ -25,25 +24,16 @@ import io.synod.support.Daemon;
 final class ReplicaExecutor extends AbstractExecutorService implements ScheduledExecutorService
 {
     private final ScheduledExecutorService shared;
+    private final NanoClock clock;
     private final Consumer<Throwable> reports;
     /** Null unless a task is running. */
     private volatile StuckCallDetector running;
 
-    ReplicaExecutor(final ScheduledExecutorService shared, final Consumer<Throwable> reports)
+    ReplicaExecutor(final ScheduledExecutorService shared, final NanoClock clock, final Consumer<Throwable> reports)
     {
+        this.clock = clock;
         this.shared = shared;
         this.reports = reports;
-    }
-
-    /** Creates the node's executor. It needs no shutdown: its thread ends when no task is left. */
-    static ScheduledExecutorService newThread(final int memberId)
-    {
-        final ScheduledThreadPoolExecutor executor =
-            new ScheduledThreadPoolExecutor(1, new Daemon("synod-machines-" + memberId));
-        executor.setKeepAliveTime(1, TimeUnit.SECONDS);
-        executor.allowCoreThreadTimeOut(true);
-        executor.setRemoveOnCancelPolicy(true);
-        return executor;
     }
 
     /** Describes where a task is stuck; null if none is. Any thread may call this. */
@@ -62,7 +52,7 @@ final class ReplicaExecutor extends AbstractExecutorService implements Scheduled
     {
         final StuckCallDetector outer = running;
         running = new StuckCallDetector(Thread.currentThread(),
-            "a background task, which delays the background tasks of all logs,", reports, System.nanoTime());
+            "a background task, which delays the background tasks of all logs,", reports, clock.nanoTime());
         try
         {
             return task.call();

@@ -13,7 +13,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -23,8 +22,8 @@ import io.synod.LogOptions;
 import io.synod.ReplicatedStateMachine;
 import io.synod.SynodException;
 import io.synod.applier.HeapBudget;
+import io.synod.environment.NodeEnvironment;
 import io.synod.failure.Reason;
-import io.synod.journal.DiskReserves;
 import io.synod.journal.DiskStorage;
 import io.synod.journal.StorageFault;
 import io.synod.member.Member;
@@ -62,7 +61,8 @@ public final class ReplicaManager
     private Function<NamedReplica, ReplicatedStateMachine> machines;
     private boolean isClosing;
     private volatile LiveOptions options;
-    private final long startNs = System.nanoTime();
+    private final NodeEnvironment environment;
+    private final long startNs;
     private volatile boolean isStarted;
     private volatile boolean hasCaughtUp;
 
@@ -78,10 +78,12 @@ public final class ReplicaManager
     {
         this.context = context;
         this.main = main;
+        environment = context.node().environment();
+        startNs = environment.nanoTime();
         // Publish an empty summary. Without a summary, clients would conclude that named logs are disabled here.
         main.metrics().namedLogs(new NamedLogsStatus(0, 0, 0, 0, 0, 0, 0, 0, List.of()));
         options = context.node().live();
-        directories = new LogDirectories(context.node().directory());
+        directories = new LogDirectories(context.node().directory(), environment);
         salvage = new LogSalvage(this, context, directories);
         threads = new LogThreads(context);
         router = new ReplicaRouter(context.node(), main.metrics(), context.streams().peers(), replicaThread, threads);
@@ -122,7 +124,7 @@ public final class ReplicaManager
         {
             DiskStorage.makeDirectory(root);
             directories.finishDeletions();
-            threads.reserves = new DiskReserves(
+            threads.reserves = environment.newReserves(
                 root, NamedConfig.journal(node.journal(), node.replica().limits(), LogPlan.CATALOG).segmentLength());
             threads.writeAhead = directories.openWriteAhead(node.journal().segmentLength(), threads.reserves);
             nodesControl().freeSpace = this::freeSpaceForFile;
@@ -226,7 +228,10 @@ public final class ReplicaManager
     /** Frees the space for a short file, such as a plan or a membership, if the disk is full. */
     private void freeSpaceForFile()
     {
-        threads.reserves.freeSpaceToTruncate(PLAN_LENGTH);
+        if (threads.reserves != null)
+        {
+            threads.reserves.freeSpaceToTruncate(PLAN_LENGTH);
+        }
     }
 
     private NamedReplica startReplica(final LogPlan plan, final FileWork preparation)
@@ -362,10 +367,10 @@ public final class ReplicaManager
     {
         if (!hasCaughtUp)
         {
-            final boolean isEarly = System.nanoTime() - startNs < START_NS;
+            final boolean isEarly = environment.nanoTime() - startNs < START_NS;
             hasCaughtUp = isStarted && logs.values().stream().allMatch(log -> log.fault() != null ||
                 log.metrics().get(Metric.CAUGHT_UP) == 1 ||
-                !isEarly && (log.stall(System.nanoTime()) != null ||
+                !isEarly && (log.stall(environment.nanoTime()) != null ||
                 log.opened().isDone() && log.metrics().get(Metric.LEADER_BALLOT) == Ballot.NONE));
         }
         return hasCaughtUp;
@@ -426,8 +431,8 @@ public final class ReplicaManager
         threads.disk.getQueue().clear();
         awaitEnd(threads.disk);
         logs.values().stream().map(NamedReplica::member).filter(Objects::nonNull).forEach(Member::closeStreams);
-        final ExecutorService closers = Executors.newFixedThreadPool(
-            threads.disk.getCorePoolSize(), threads.disk.getThreadFactory());
+        final ExecutorService closers = environment.newPool(
+            "synod-logs-disk-" + context.node().memberId(), threads.disk.getCorePoolSize(), context.reports());
         logs.values().forEach(log -> closers.execute(log::closeFiles));
         awaitEnd(closers);
         final List<CompletableFuture<Void>> unfinished;
@@ -452,5 +457,10 @@ public final class ReplicaManager
     private SynodException closedException()
     {
         return new SynodException(Reason.CLOSED, "the node of member " + context.node().memberId() + " was closed");
+    }
+
+    NodeEnvironment environment()
+    {
+        return environment;
     }
 }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.logs;
 
-import java.security.SecureRandom;
-
 import org.agrona.DirectBuffer;
 
 import io.synod.member.MemberDuty;
@@ -21,10 +19,6 @@ import io.synod.transport.aeron.Sleeper;
  */
 public final class ReplicaRouter
 {
-    /** Sleeping replicas are visited this often, in case the wall clock has jumped past a timer. */
-    private static final long SWEEP_NS = 10_000_000_000L;
-
-    private static final int MAX_CAMPAIGNS = 32;
     private static final int MANY_VISITS = 4;
 
     final FrameSink peers;
@@ -47,7 +41,8 @@ public final class ReplicaRouter
         this.peers = peers;
         this.nodes = nodes;
         replicas = new SleepingReplicas(new SleepingReplicas.Node(node.identity().clusterId(), node.memberId(),
-            node.replica().timing(), new SecureRandom().nextLong(), MAX_CAMPAIGNS, peers), thread, SWEEP_NS);
+            node.replica().timing(), node.environment().randomLong(), node.tuning().maxCampaigns(), peers), thread,
+            node.tuning().sweepNs());
     }
 
     /** Call this on the replica thread, before its first step. */
@@ -60,6 +55,11 @@ public final class ReplicaRouter
     }
 
     /** The node's failure detector, whose grace the main log uses too. */
+    public SleepingReplicas replicas()
+    {
+        return replicas;
+    }
+
     public Pulses pulses()
     {
         return replicas.pulses;

@@ -82,7 +82,7 @@ public final class SleepingReplicas
     }
 
     /** Returns null if no replica of the log runs. */
-    SleepingTask task(final int logId)
+    public SleepingTask task(final int logId)
     {
         return tasks.get(logId);
     }

@@ -27,17 +27,18 @@ public final class StateRepairs implements Runnable
 
     private final ReplicaManager manager;
     private final Map<Integer, Repair> repairs = new HashMap<>();
-    private long checkedNs = System.nanoTime();
+    private long checkedNs;
 
     public StateRepairs(final ReplicaManager manager)
     {
         this.manager = manager;
+        checkedNs = manager.environment().nanoTime();
     }
 
     @Override
     public void run()
     {
-        final long nowNs = System.nanoTime();
+        final long nowNs = manager.environment().nanoTime();
         if (nowNs - checkedNs >= CHECK_NS)
         {
             checkedNs = nowNs;
@@ -53,7 +54,7 @@ public final class StateRepairs implements Runnable
         final boolean hearsPeer = MemberSet.size(metrics.get(Metric.HEARS)) > 1;
         if (log.isStateDamaged() && hearsPeer && (last == null || nowNs - last.atNs >= RETRY_NS))
         {
-            repairs.put(log.plan().id(), new Repair(nowNs, System.currentTimeMillis()));
+            repairs.put(log.plan().id(), new Repair(nowNs, manager.environment().time()));
             log.report(new IOException("a file of its state has changed on disk since it was written. The replica " +
                 "restarts, and rebuilds the file from its journal or from another replica. Check the disk"));
             // A failure is the new replica's fault, and is reported as such.

@@ -12,7 +12,7 @@
  *      +-------&gt; LogDirectories                  logs/&lt;id&gt;, each with its LogPlan
  * </pre>
  *
- * May import: member, applier, handle, retention, clock, the API, and the modules below this one.
+ * May import: environment, member, applier, handle, retention, clock, the API, and the modules below this one.
  */
 @Internal
 package io.synod.logs;

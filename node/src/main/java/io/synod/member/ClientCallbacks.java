@@ -2,7 +2,6 @@
 package io.synod.member;
 
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.SystemNanoClock;
 
 import io.synod.applier.GuardedLimit;
 import io.synod.member.clients.AeronResponseLinks;
@@ -94,13 +93,13 @@ final class ClientCallbacks implements MemberServices
     @Override
     public void onRefused(final String line)
     {
-        links.audit.refusals.write(line, SystemNanoClock.INSTANCE.nanoTime());
+        links.audit.refusals.write(line, member.config.environment().nanoTime());
     }
 
     @Override
     public void onOldReader(final String line)
     {
-        links.audit.refusals.write(line, SystemNanoClock.INSTANCE.nanoTime());
+        links.audit.refusals.write(line, member.config.environment().nanoTime());
     }
 
     @Override

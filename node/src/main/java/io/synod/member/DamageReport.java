@@ -122,7 +122,7 @@ final class DamageReport
         lastFile = file;
         foundNs = nowNs;
         member.metrics.set(Metric.DAMAGE_FOUND, foundRecords + foundSnapshots);
-        member.metrics.set(Metric.DAMAGE_TIME, System.currentTimeMillis());
+        member.metrics.set(Metric.DAMAGE_TIME, member.config.environment().time());
     }
 
     /** Takes a new snapshot. A member that is still catching up waits, because it may be about to fetch one. */

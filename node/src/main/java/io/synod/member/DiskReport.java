@@ -1,15 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.member;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-import io.synod.journal.DiskStorage;
+import io.synod.environment.FileTrees;
 import io.synod.journal.JournalReader;
 import io.synod.journal.OpenDirectory;
 import io.synod.member.config.MemberConfig;
@@ -81,7 +78,7 @@ final class DiskReport
         journal = new OpenDirectory(config.directory().resolve(Member.JOURNAL));
         metrics.set(Metric.FREE_BYTES, LogStatus.UNKNOWN);
         metrics.set(Metric.DISK_GROWTH, LogStatus.UNKNOWN);
-        metrics.set(Metric.BACKUP_TIME, config.directory().resolve(BACKUP).toFile().lastModified());
+        metrics.set(Metric.BACKUP_TIME, lastBackupMs());
     }
 
     /**
@@ -95,7 +92,7 @@ final class DiskReport
             return;
         }
         backups = number;
-        metrics.set(Metric.BACKUP_TIME, System.currentTimeMillis());
+        metrics.set(Metric.BACKUP_TIME, config.environment().time());
         try
         {
             Files.write(config.directory().resolve(BACKUP), new byte[0]);
@@ -113,17 +110,18 @@ final class DiskReport
         {
             return;
         }
-        final long startNs = System.nanoTime();
+        final long startNs = config.environment().nanoTime();
         reader.releaseTruncated();
-        final long journalBytes = lengthOf(config.directory().resolve(Member.JOURNAL));
+        final long journalBytes = FileTrees.lengthOfFilesIn(config.directory().resolve(Member.JOURNAL));
         if (config.isNamed() && journalBytes > config.journal().segmentLength())
         {
             store.reserve(NAMED_RESERVE_LENGTH);
         }
         store.makeReserve();
-        final long snapshotBytes = lengthOf(config.directory().resolve("snapshots")) - store.reservedBytes() +
-            (hasMachine ? unsharedLengthOf(config.directory().resolve(Member.SCRATCH).toFile()) : 0);
-        final long freeBytes = freeBytes();
+        final long snapshotBytes =
+            FileTrees.lengthOfFilesIn(config.directory().resolve("snapshots")) - store.reservedBytes() +
+            (hasMachine ? FileTrees.unsharedLengthOf(config.directory().resolve(Member.SCRATCH)) : 0);
+        final long freeBytes = Math.max(LogStatus.UNKNOWN, config.environment().usableBytes(config.directory()));
         metrics.set(Metric.JOURNAL_BYTES, journalBytes);
         metrics.set(Metric.SNAPSHOT_BYTES, snapshotBytes);
         metrics.set(Metric.FREE_BYTES, freeBytes);
@@ -143,7 +141,7 @@ final class DiskReport
         measuredState = state();
         measuredNs = nowNs;
         final long limitNs = config.isNamed() ? IDLE_INTERVAL_NS : MAX_MAIN_INTERVAL_NS;
-        restNs = Math.max(INTERVAL_NS, Math.min(limitNs, REST_FACTOR * (System.nanoTime() - startNs)));
+        restNs = Math.max(INTERVAL_NS, Math.min(limitNs, REST_FACTOR * (config.environment().nanoTime() - startNs)));
     }
 
     /**
@@ -204,42 +202,15 @@ final class DiskReport
         return isTruncating && metrics.get(Metric.MISSED_SNAPSHOTS) <= MISSED_SNAPSHOTS_ALLOWED ? now : null;
     }
 
-    private long freeBytes()
+    private long lastBackupMs()
     {
         try
         {
-            return Math.max(LogStatus.UNKNOWN, DiskStorage.usableBytes(config.directory()));
+            return Files.getLastModifiedTime(config.directory().resolve(BACKUP)).toMillis();
         }
-        catch (final IOException ex)
+        catch (final IOException none)
         {
-            return LogStatus.UNKNOWN;
-        }
-    }
-
-    /** The length of a file or a tree, without the files that have another link, which is in the snapshots. */
-    static long unsharedLengthOf(final File file)
-    {
-        final File[] files = file.listFiles();
-        if (files != null)
-        {
-            return Arrays.stream(files).mapToLong(DiskReport::unsharedLengthOf).sum();
-        }
-        final long length = file.length();
-        try
-        {
-            return length > 0 && (Integer)Files.getAttribute(file.toPath(), "unix:nlink") == 1 ? length : 0;
-        }
-        catch (final IOException | UnsupportedOperationException | IllegalArgumentException ex)
-        {
-            // The file was deleted meanwhile, or the system does not count links.
             return 0;
         }
-    }
-
-    /** Sums the file sizes in a directory. Unreadable files count as 0; other code reports disk failures. */
-    private static long lengthOf(final Path directory)
-    {
-        final File[] files = directory.toFile().listFiles();
-        return files == null ? 0 : Arrays.stream(files).mapToLong(File::length).sum();
     }
 }

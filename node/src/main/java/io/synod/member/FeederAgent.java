@@ -3,13 +3,14 @@ package io.synod.member;
 
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.NanoClock;
 
 import io.synod.feed.EntryReader;
 import io.synod.feed.FeedTable;
 import io.synod.feed.TimeSearch;
 import io.synod.journal.JournalReader;
 import io.synod.member.clients.AeronResponseLinks;
-import io.synod.member.config.MemberConfig;
+import io.synod.member.config.Tuning;
 import io.synod.member.metrics.MemberMetrics;
 import io.synod.member.metrics.Metric;
 import io.synod.retention.BackupSender;
@@ -21,7 +22,6 @@ import io.synod.retention.SnapshotTransfer;
  */
 final class FeederAgent implements Agent
 {
-    private static final long HEARTBEAT_NS = 200_000_000L;
     /** This many segments stay mapped, so that subscriptions at different positions rarely remap. */
     private static final int MAPPED_SEGMENTS = 8;
 
@@ -33,6 +33,7 @@ final class FeederAgent implements Agent
     private final DiskReport disk;
     private final BackupSender backups;
     private final Runnable onWork;
+    private final NanoClock clock;
 
     FeederAgent(final Member member, final boolean hasMachine, final Runnable onWork)
     {
@@ -43,8 +44,10 @@ final class FeederAgent implements Agent
         disk = new DiskReport(member, journal, hasMachine);
         snapshots = member.snapshots.newTransfer(hasMachine);
         backups = member.snapshots.newBackupSender(reader, hasMachine);
-        feeds = new FeedTable(reader, MemberConfig.MAX_PART_LENGTH, HEARTBEAT_NS, links.isNamedLog());
+        final Tuning tuning = member.config.tuning();
+        feeds = new FeedTable(reader, tuning.commandsPart(), tuning.feedHeartbeatNs(), links.isNamedLog());
         this.onWork = onWork;
+        clock = member.config.environment();
     }
 
     @Override
@@ -56,7 +59,7 @@ final class FeederAgent implements Agent
             order.run(feeds, backups);
             workCount++;
         }
-        final long nowNs = System.nanoTime();
+        final long nowNs = clock.nanoTime();
         disk.work(nowNs);
         final long decided = metrics.get(Metric.DECIDED_THROUGH);
         final TimeSearch search = links.searches.poll();

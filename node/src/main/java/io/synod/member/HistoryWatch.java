@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.member;
 
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.environment.NodeEnvironment;
 import io.synod.member.peers.RecordedJournal;
 import io.synod.protocol.HistoryFault;
 import io.synod.protocol.MemberSet;
@@ -23,6 +23,7 @@ final class HistoryWatch
 
     final PeerAdapter adapter;
 
+    private final NodeEnvironment environment;
     private final Replica replica;
     private final RecordedJournal recorded;
     private final Consumer<Throwable> reports;
@@ -38,6 +39,7 @@ final class HistoryWatch
     HistoryWatch(final Member member, final Replica replica, final PeerIdentity identity)
     {
         this.replica = replica;
+        environment = member.config.environment();
         recorded = member.recorded;
         isNamed = member.config.isNamed();
         reports = member.wiring.reports();
@@ -45,7 +47,7 @@ final class HistoryWatch
         try
         {
             check = new HistoryCheck(replica, channel, recorded.votes(), member.journal.incarnation().digest(),
-                member.life() == 1, ThreadLocalRandom.current().nextLong());
+                member.life() == 1, environment.randomLong());
         }
         catch (final HistoryFault fault)
         {
@@ -76,7 +78,7 @@ final class HistoryWatch
         catch (final HistoryFault fault)
         {
             stop = recorded.refuse(fault);
-            stopNs = System.nanoTime() + NOTICE_NS;
+            stopNs = environment.nanoTime() + NOTICE_NS;
             if (isNamed || fault.isOutdated())
             {
                 throw stop;

@@ -3,47 +3,26 @@ package io.synod.member;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 import org.agrona.CloseHelper;
-import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.SystemNanoClock;
 
 import io.synod.CommandHandler;
-import io.synod.ReplicatedStateMachine;
 import io.synod.SynodException;
-import io.synod.applier.ApplierAgent;
-import io.synod.applier.ApplierMailbox;
-import io.synod.applier.DivergenceReports;
-import io.synod.backup.RestoreMark;
 import io.synod.failure.Reason;
-import io.synod.feed.EntryReader;
 import io.synod.handle.OpenHandles;
-import io.synod.journal.DiskReserves;
-import io.synod.journal.DiskStorage;
-import io.synod.journal.Incarnation;
 import io.synod.journal.JournalReader;
 import io.synod.journal.MappedJournal;
 import io.synod.journal.UncachedInput;
-import io.synod.machine.SkipList;
-import io.synod.machine.VersionedPart;
 import io.synod.member.clients.AeronResponseLinks;
 import io.synod.member.clients.DecidedWaiters;
 import io.synod.member.clients.LocalSubscription;
 import io.synod.member.clients.MemberWiring;
-import io.synod.member.config.Activation;
 import io.synod.member.config.LiveOptions;
 import io.synod.member.config.MemberConfig;
-import io.synod.member.membership.BootstrapSenders;
-import io.synod.member.membership.FirstStart;
-import io.synod.member.membership.Formation;
-import io.synod.member.membership.Joining;
 import io.synod.member.membership.MemberControl;
 import io.synod.member.membership.MembersFile;
-import io.synod.member.membership.MembershipFile;
-import io.synod.member.membership.StartupPhase;
 import io.synod.member.metrics.MemberMetrics;
 import io.synod.member.metrics.Metric;
 import io.synod.member.peers.FeatureLevel;
@@ -51,20 +30,14 @@ import io.synod.member.peers.NodeRecords;
 import io.synod.member.peers.RecordedJournal;
 import io.synod.member.storage.JournalEntries;
 import io.synod.member.storage.MemberSnapshots;
-import io.synod.member.storage.OpenFiles;
-import io.synod.member.storage.SyncerAgent;
-import io.synod.protocol.ConfigException;
 import io.synod.protocol.MemberSet;
 import io.synod.snapshot.SnapshotScan;
 import io.synod.spi.JournalSubscription;
-import io.synod.transport.AdmissionSender;
-import io.synod.transport.HelloWriter;
 import io.synod.transport.aeron.Sleeper;
 
 /**
- * A member of one replicated log: its journal, its connections to clients, and its state machine. It has no threads.
- * The node's process runs the member's agents (syncer, feeder and applier), and calls {@link MemberDuty} on the media
- * driver's thread.
+ * A member of one replicated log: its journal, its connections to clients, and its state machine. {@link MemberHost}
+ * assembles it.
  */
 public final class Member implements AutoCloseable
 {
@@ -86,7 +59,8 @@ public final class Member implements AutoCloseable
     final AeronResponseLinks links;
     final MemberSnapshots snapshots;
     final DecidedWaiters waiters;
-    private boolean hasMachine;
+    final MemberProbe probe;
+    final boolean hasMachine;
     private final OpenHandles subscriptions = new OpenHandles();
     private final int life;
     private volatile boolean isClosed;
@@ -94,14 +68,18 @@ public final class Member implements AutoCloseable
     /** New options that the replica thread has not picked up yet; null if there are none. */
     private final AtomicReference<LiveOptions> changed = new AtomicReference<>();
 
-    /** Opens the snapshots; the member does not participate yet. The caller closes the journal, after the member. */
-    public Member(
+    /** Opens the snapshots; the member does not participate yet. */
+    Member(
         final MemberConfig config,
         final MappedJournal journal,
         final MemberMetrics metrics,
         final MemberControl control,
-        final MemberWiring wiring)
+        final MemberWiring wiring,
+        final MemberProbe probe,
+        final boolean hasMachine)
     {
+        this.probe = probe;
+        this.hasMachine = hasMachine;
         this.control = control;
         this.config = config;
         options = config.live();
@@ -136,78 +114,6 @@ public final class Member implements AutoCloseable
         return founders;
     }
 
-    /** Opens and recovers the journal. Call this first, because its lock keeps other processes out of the directory. */
-    public static MappedJournal openJournal(final MemberConfig config)
-    {
-        return openJournal(config, null, false);
-    }
-
-    /** As {@link #openJournal(MemberConfig)}, for a named log that shares its node's reserved disk space. */
-    public static MappedJournal openJournal(
-        final MemberConfig config, final DiskReserves reserves, final boolean isCatalog)
-    {
-        RestoreMark.refuseUnfinished(config.directory());
-        final SecureRandom random = new SecureRandom();
-        final Path directory = config.directory().resolve(JOURNAL);
-        final DiskStorage storage =
-            config.isNamed() ? DiskStorage.openSmall(directory, OpenFiles.OF_NAMED_LOGS) : DiskStorage.open(directory);
-        return MappedJournal.open(storage.reserving(reserves, isCatalog),
-            config.journal(), new Incarnation(random.nextLong(), random.nextLong()));
-    }
-
-    /** Creates the duty, which the media driver's thread calls. {@code mailbox} is null without a state machine. */
-    public MemberDuty newDuty(final ApplierMailbox mailbox)
-    {
-        hasMachine = mailbox != null;
-        use(config.live());
-        final long ownDigest = journal.incarnation().digest();
-        final RestoreMark restored = RestoreMark.read(config.directory());
-        final HelloWriter helloWriter = new HelloWriter(config.peerIdentity(), ownDigest, wiring.peers());
-        final Formation.HelloSender hellos =
-            (to, wantsAnswer, digests) -> helloWriter.sendHello(to, wantsAnswer, restored.origin(), digests);
-        final AdmissionSender admissions = new AdmissionSender(config.peerIdentity(), ownDigest, wiring.peers());
-        return new MemberDuty(this, startupPhase(ownDigest, restored, hellos, admissions),
-            new BootstrapSenders(hellos, admissions), mailbox);
-    }
-
-    private StartupPhase startupPhase(
-        final long ownDigest,
-        final RestoreMark restored,
-        final Formation.HelloSender hellos,
-        final AdmissionSender admissions)
-    {
-        final int id = config.memberId();
-        final String address = config.members().address(id).endpoint();
-        // A restored directory has its own history, so it must not join a running cluster.
-        final boolean isRestored = restored.origin() != 0;
-        final boolean autoReplace = config.start().autoReplace() && !isRestored;
-        final MembershipFile file = new MembershipFile(config.directory());
-        final MembersFile formed = new MembersFile(config.directory());
-        final Joining joining = new Joining(id, MemberSet.without(config.members().members(), id), ownDigest, file,
-            to -> admissions.sendApplication(to, address, autoReplace));
-        if (joining.isFormed() || config.start().isJoining() && formed.read() == null)
-        {
-            if (!joining.isFormed() && isRestored)
-            {
-                throw new ConfigException("dataDirectory: it was restored from a backup, and --join needs an empty " +
-                    "one. Restored members form a new cluster: start them without --join.");
-            }
-            return joining;
-        }
-        final Formation formation =
-            new Formation(id, config.members(), ownDigest, restored, formed, hellos, config.start());
-        return formation.isFormed() ? formation : new FirstStart(id, ownDigest, formation, joining, autoReplace);
-    }
-
-    /**
-     * Creates the syncer, an agent that syncs the journal and preallocates its files. Run it on a dedicated thread. It
-     * calls {@code onForced} whenever the durable position advances.
-     */
-    public Agent newSyncer(final Runnable onForced)
-    {
-        return new SyncerAgent(journal.syncer(), config.memberId(), metrics.alarms(), onForced);
-    }
-
     /**
      * The syncer thread, which sleeps while all records are durable. After writing records, the replica thread either
      * wakes it or syncs them itself.
@@ -217,56 +123,9 @@ public final class Member implements AutoCloseable
         return wiring.syncer();
     }
 
-    /**
-     * Creates the feeder, an agent that sends commands to subscribers. Run it on a dedicated thread. It calls {@code
-     * onWork} after any work, because there may then be frames to transmit. Call this after {@link #newDuty}.
-     */
-    public Agent newFeeder(final Runnable onWork)
-    {
-        return new FeederAgent(this, hasMachine, onWork);
-    }
-
     JournalEntries entries(final JournalReader reader)
     {
         return new JournalEntries(reader, () -> metrics.get(Metric.FIRST_SEQUENCE), false);
-    }
-
-    /**
-     * Creates the applier, an agent that applies the log to a state machine. Run it on a dedicated thread. The mailbox
-     * is the one passed to {@link #newDuty}; {@code divergences} creates the exception for diverged states.
-     */
-    public Agent newApplier(
-        final EntryReader reader,
-        final ReplicatedStateMachine machine,
-        final ApplierMailbox mailbox,
-        final DivergenceReports divergences)
-    {
-        final Agent applier = new ApplierAgent(reader, machine, mailbox,
-            () -> metrics.get(Metric.DECIDED_THROUGH),
-            sequence -> metrics.set(Metric.APPLIED_SEQUENCE, sequence), divergences,
-            config.memberId(), config.desk().maxInFlight(), SkipList.read(config.directory()),
-            snapshots.store, SystemNanoClock.INSTANCE);
-        mailbox.activateAutomatically(config.activation() == Activation.AUTOMATIC);
-        mailbox.versions().forEach(this::checkFits);
-        metrics.versions(mailbox.versions(), config.activation() == Activation.AUTOMATIC);
-        return applier;
-    }
-
-    private void checkFits(final VersionedPart part)
-    {
-        final int length = part.activation().capacity();
-        final int limit = config.replica().limits().maxBatchLength();
-        if (length > limit)
-        {
-            throw new ConfigException("limits.maxBatchLength=" + limit + " is too small for the description of " +
-                "version " + part.supported() + " of " + part + ": raise it to " + length + " on all members");
-        }
-    }
-
-    /** Returns a journal reader for an applier. */
-    public JournalEntries newReader()
-    {
-        return new JournalEntries(journal.newReader(), () -> metrics.get(Metric.FIRST_SEQUENCE), true);
     }
 
     /**
@@ -384,6 +243,11 @@ public final class Member implements AutoCloseable
     public MemberWiring wiring()
     {
         return wiring;
+    }
+
+    public MemberSnapshots snapshots()
+    {
+        return snapshots;
     }
 
     public MemberControl control()

@@ -4,7 +4,6 @@ package io.synod.member;
 import java.util.concurrent.CountDownLatch;
 
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.SystemNanoClock;
 
 import io.synod.applier.ApplierMailbox;
 import io.synod.member.clients.Audit;
@@ -78,7 +77,7 @@ public final class MemberDuty
             member.metrics.forceTimes().add(ns, 1);
             FlightEvents.forced(ns);
         });
-        forces = new InlineSync(member.journal.syncer()::tryForce, member.syncer()::wake, SystemNanoClock.INSTANCE);
+        forces = new InlineSync(member.journal.syncer()::tryForce, member.syncer()::wake, config.environment());
         membersNotMet = MemberSet.without(config.members().members(), config.memberId());
         isFirstStart = !startup.isFormed();
         runningCluster = new RunningClusterCheck(config.peerIdentity());

@@ -24,7 +24,9 @@ import io.synod.member.metrics.Metric;
 import io.synod.member.peers.FeatureLevel;
 import io.synod.member.storage.MemberSnapshots;
 import io.synod.member.storage.OpenFiles;
+import io.synod.member.storage.TruncatableJournal;
 import io.synod.protocol.Ballot;
+import io.synod.protocol.Entry;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Role;
 import io.synod.quorum.CurrentMembership;
@@ -81,6 +83,7 @@ final class ReplicaState
     {
         final MemberSnapshots snapshots = member.snapshots;
         final FrameSink peers = member.wiring.peers();
+        final MemberProbe probe = member.probe;
         config = member.config;
         journal = member.journal;
         metrics = member.metrics;
@@ -90,8 +93,9 @@ final class ReplicaState
         links = member.links;
         current = initial.newMembership();
         final PeerIdentity identity = new PeerIdentity(config.peerIdentity(), current);
-        replica = new Replica(config.replica(), current, journal,
-            new PeerEncoder(identity, peers), decided -> SnapshotSections.newestLog(snapshots.store, 1, decided),
+        replica = new Replica(config.replica(), current, probe.journal(journal, initial),
+            probe.outbox(new PeerEncoder(identity, peers)),
+            decided -> probe.snapshot(SnapshotSections.newestLog(snapshots.store, 1, decided)),
             RestoreMark.read(config.directory()).nextSlot());
         replica.reads().leases(config.readLeaseNs());
         view = replica.view();
@@ -110,7 +114,8 @@ final class ReplicaState
         service.limits(options.clients());
         service.requireReaders(options.readers());
         retention = snapshots.newRetentionManager(
-            options.retention(), replica, journal, mailbox == null ? null : mailbox.snapshots(), identity, peers);
+            options.retention(), replica, probe.truncations(new TruncatableJournal(journal, new Entry())),
+            mailbox == null ? null : mailbox.snapshots(), identity, peers);
         damage = new DamageReport(member, retention, this::wakeReaders);
         retention.expireBy(member.wiring.clock());
         if (!config.isNamed())
@@ -125,12 +130,13 @@ final class ReplicaState
         final ReplicaParts parts = new ReplicaParts(replica, current, service, membership, retention, machine);
         status = new ReplicaStatus(member, parts, () -> peerAdapter.refused() + requestAdapter.refused());
         services.connect(parts, status);
+        probe.onReplica(replica, service, requestAdapter, services, retention);
     }
 
     private boolean hasLease()
     {
         readWallClock();
-        return replica.reads().isCovered(System.nanoTime());
+        return replica.reads().isCovered(config.environment().nanoTime());
     }
 
     /** The node's own wall clock extrapolates from the monotonic clock, so it would notice a suspension too late. */
@@ -138,7 +144,7 @@ final class ReplicaState
     {
         if (config.readLeaseNs() > 0)
         {
-            replica.reads().wallClock(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
+            replica.reads().wallClock(TimeUnit.MILLISECONDS.toNanos(config.environment().time()));
         }
     }
 
@@ -241,6 +247,7 @@ final class ReplicaState
         final int replicaWork = machineWork +
             member.wiring.clock().run(replica, view, nowNs, service.connectionCount() > 0) +
             membership.carryOutOrders();
+        member.probe.afterReplica(nowNs);
         final int passed = machine.passQueries(nowNs);
         damage.work(nowNs);
         final int retentionWork = retention.work(nowNs);

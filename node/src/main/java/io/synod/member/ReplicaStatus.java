@@ -4,8 +4,6 @@ package io.synod.member;
 import java.util.function.IntToLongFunction;
 import java.util.function.LongSupplier;
 
-import org.agrona.concurrent.SystemNanoClock;
-
 import io.synod.applier.MachinePort;
 import io.synod.journal.MappedJournal;
 import io.synod.member.clients.AeronResponseLinks;
@@ -64,7 +62,7 @@ final class ReplicaStatus
         machine = parts.machine();
         logReport = new LogReport(replica, journal, parts.retention(), member.snapshots.store, metrics);
         final int windowSlots = config.replica().limits().windowSlots();
-        latencies = new DecisionLatencies(metrics, SystemNanoClock.INSTANCE, config.isNamed() ? 1 : windowSlots);
+        latencies = new DecisionLatencies(metrics, config.environment(), config.isNamed() ? 1 : windowSlots);
         ackedThrough = view::ackedThroughOf;
         caughtUp = new CaughtUp(config, machine, replica, membership, metrics);
     }

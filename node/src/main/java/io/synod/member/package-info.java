@@ -14,8 +14,8 @@
  *                ---&gt; MachinePort       the replica thread's work for a state machine, if there is one
  * </pre>
  *
- * May import: its subpackages, applier, server, retention, machine, feed, clock, handle, runtime, and the modules
- * that this module depends on.
+ * May import: environment, its subpackages, applier, server, retention, machine, feed, clock, handle, runtime, and the
+ * modules that this module depends on.
  */
 @Internal
 package io.synod.member;

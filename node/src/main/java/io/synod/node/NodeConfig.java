@@ -7,9 +7,11 @@ import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 
 import io.synod.desk.DeskConfig;
+import io.synod.environment.NodeEnvironment;
 import io.synod.journal.Durability;
 import io.synod.journal.JournalConfig;
 import io.synod.member.config.MemberConfig;
+import io.synod.member.config.Tuning;
 import io.synod.options.OptionValues;
 import io.synod.process.DiskScan;
 import io.synod.process.ProcessConfig;
@@ -276,7 +278,8 @@ public record NodeConfig(
         return new ProcessConfig(
             new MemberConfig(memberId, members, setup.listenAddress(), dataDirectory, clientIdentity(),
                 replicaConfig(), journalConfig(), deskConfig(), transport, setup.live(), setup.startRules(),
-                setup.readLease().toNanos(), setup.get(NodeOptions.MACHINE_VERSIONS)),
+                setup.readLease().toNanos(), setup.get(NodeOptions.MACHINE_VERSIONS), Tuning.DEFAULT,
+                NodeEnvironment.SYSTEM),
             clusterName,
             idleMode::newStrategy,
             DivergenceFault::new, setup.get(NodeOptions.NAMED_LOGS),

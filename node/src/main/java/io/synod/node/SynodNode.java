@@ -28,6 +28,7 @@ import io.synod.failure.Reason;
 import io.synod.handle.Closing;
 import io.synod.http.MemberPages;
 import io.synod.logs.agent.CatalogCopy;
+import io.synod.logs.agent.CatalogProbe;
 import io.synod.logs.agent.NodeCatalog;
 import io.synod.member.metrics.Metric;
 import io.synod.options.Option;
@@ -227,7 +228,8 @@ public final class SynodNode extends MainLog
         try
         {
             final Site site = new Site(setup.get(NodeOptions.ZONE), config.priority());
-            final NodeCatalog started = new NodeCatalog(config.memberId(), site, process.replicaManager(), logs, kinds);
+            final NodeCatalog started = new NodeCatalog(
+                config.memberId(), site, process.replicaManager(), logs, logs.link(), kinds, CatalogProbe.NONE);
             catalog = started;
             process.onFault(started::close);
             started.start();

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 import io.synod.clock.ClusterClock;
@@ -16,17 +17,16 @@ import io.synod.member.MemberDuty;
 import io.synod.member.clients.MemberWiring;
 import io.synod.member.peers.PeerGate;
 import io.synod.transport.FrameGroups;
-import io.synod.transport.aeron.ClientIngress;
+import io.synod.transport.aeron.ClientStreams;
 import io.synod.transport.aeron.ControlledFrameHandler;
 import io.synod.transport.aeron.FrameHandler;
-import io.synod.transport.aeron.PeerChannels;
-import io.synod.transport.aeron.TransportDriver;
+import io.synod.transport.aeron.PeerLinks;
 
 /**
  * The replica thread's loop. Each step runs the media driver, passes the frames from peers and clients to their logs,
  * and runs the replicas.
  */
-final class DutyCycle implements Agent
+public final class DutyCycle implements Agent
 {
     /** The media driver may have more to send after a step in which it moved this many bytes. */
     private static final int MANY_BYTES = 4096;
@@ -40,9 +40,10 @@ final class DutyCycle implements Agent
      */
     private static final int CLIENT_FRAGMENT_LIMIT = 512;
 
-    private final TransportDriver driver;
-    private final PeerChannels peers;
-    private final ClientIngress ingress;
+    private final NodeTransport driver;
+    private final NanoClock time;
+    private final PeerLinks peers;
+    private final ClientStreams ingress;
     private final MemberDuty main;
     /** Runs the named logs. Null without the option {@code namedLogs}; the main log then rejects their frames. */
     private final ReplicaRouter named;
@@ -61,13 +62,15 @@ final class DutyCycle implements Agent
     private int peerFragments;
 
     DutyCycle(
-        final TransportDriver driver,
+        final NodeTransport driver,
+        final NanoClock time,
         final MemberWiring wiring,
         final MemberDuty main,
         final ReplicaRouter named,
         final String name)
     {
         this.driver = driver;
+        this.time = time;
         peers = wiring.streams().peers();
         ingress = wiring.streams().ingress();
         this.main = main;
@@ -114,9 +117,8 @@ final class DutyCycle implements Agent
     public int doWork()
     {
         steps.setRelease(steps.getPlain() + 1);
-        final long nowNs = System.nanoTime();
-        driver.busy(isBusy());
-        final int moved = driver.doWork();
+        final long nowNs = time.nanoTime();
+        final int moved = driver.doWork(isBusy());
         final int workCount = runReplicas(nowNs);
         // If nothing is left to do but the fsync, as with a single command in flight, do it on this thread. That saves
         // the handover to the syncer's thread.
@@ -125,7 +127,7 @@ final class DutyCycle implements Agent
         if (forced > 0)
         {
             // Queue the vote that was waiting for the fsync, so that the media driver sends it in its next iteration.
-            runReplicas(System.nanoTime());
+            runReplicas(time.nanoTime());
         }
         isActive = (named != null && named.takeActive()) || main.isActive() || moved >= TRANSFER_BYTES;
         final int allWork = moved + workCount + forced;

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.process;
 
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+
+import org.agrona.concurrent.NanoClock;
 
 import io.synod.member.metrics.Alarms;
 import io.synod.member.peers.NodeRecords;
@@ -10,17 +13,19 @@ import io.synod.protocol.MemberSet;
 import io.synod.transport.client.AlarmKind;
 
 /** Saves the {@link NodeRecords} on a thread of its own, and raises the alarm for the peers that the gate refuses. */
-final class GateWatch implements Runnable, AutoCloseable
+final class GateWatch implements Runnable
 {
     private final PeerGate gate;
     private final NodeRecords records;
     private final Alarms alarms;
-    private final CallQueue writer;
+    private final Executor writer;
+    private final NanoClock clock;
     private final AtomicBoolean isSaving = new AtomicBoolean();
     private long refused;
 
-    GateWatch(final PeerGate gate, final Alarms alarms, final CallQueue writer)
+    GateWatch(final PeerGate gate, final Alarms alarms, final Executor writer, final NanoClock clock)
     {
+        this.clock = clock;
         this.gate = gate;
         this.alarms = alarms;
         this.writer = writer;
@@ -37,9 +42,9 @@ final class GateWatch implements Runnable, AutoCloseable
                 " is below the cluster's feature level " + records.level().floor() +
                 "; to downgrade, see docs/operating/upgrades.md#downgrade");
         }
-        if (records.isSaveDue(System.nanoTime()) && isSaving.compareAndSet(false, true))
+        if (records.isSaveDue(clock.nanoTime()) && isSaving.compareAndSet(false, true))
         {
-            writer.add(this::save);
+            writer.execute(this::save);
         }
     }
 
@@ -50,7 +55,7 @@ final class GateWatch implements Runnable, AutoCloseable
             // If the path leads to another directory now, that must not get this one's history.
             if (!alarms.isRaised(AlarmKind.DIRECTORY_GONE))
             {
-                records.save(System.nanoTime());
+                records.save(clock.nanoTime());
             }
         }
         finally
@@ -59,13 +64,12 @@ final class GateWatch implements Runnable, AutoCloseable
         }
     }
 
-    @Override
-    public void close()
+    /** Saves what has changed since the last save. Call this when the node's threads have stopped. */
+    void onClose()
     {
         if (records.isIncomplete())
         {
-            writer.add(this::save);
+            writer.execute(this::save);
         }
-        writer.close();
     }
 }

@@ -24,7 +24,6 @@ import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.BusySpinIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
-import org.agrona.concurrent.OffsetEpochNanoClock;
 import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.errors.DistinctErrorLog;
@@ -33,7 +32,6 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.StateTable;
 import io.synod.SynodException;
 import io.synod.applier.ApplierMailbox;
-import io.synod.applier.HeapBudget;
 import io.synod.clock.ClusterClock;
 import io.synod.failure.Reason;
 import io.synod.handle.Closing;
@@ -41,27 +39,22 @@ import io.synod.journal.Durability;
 import io.synod.journal.MappedJournal;
 import io.synod.logs.LogSurvey;
 import io.synod.logs.NamedReplica;
-import io.synod.logs.NodeContext;
 import io.synod.logs.ReplicaManager;
 import io.synod.logs.StateRepairs;
 import io.synod.machine.TrialRestore;
 import io.synod.member.MachineReport;
 import io.synod.member.Member;
 import io.synod.member.MemberDuty;
-import io.synod.member.clients.MemberWiring;
+import io.synod.member.MemberHost;
+import io.synod.member.MemberProbe;
 import io.synod.member.clients.NodeStreams;
 import io.synod.member.config.LiveOptions;
 import io.synod.member.config.MemberConfig;
 import io.synod.member.config.StartRules;
-import io.synod.member.membership.MemberControl;
 import io.synod.member.metrics.MemberMetrics;
 import io.synod.member.metrics.Metric;
-import io.synod.member.peers.NodeRecords;
-import io.synod.member.peers.PeerGate;
-import io.synod.member.storage.SnapshotThreads;
 import io.synod.protocol.MemberSet;
 import io.synod.runtime.FaultStop;
-import io.synod.server.LogScope;
 import io.synod.support.Daemon;
 import io.synod.support.TemporaryFiles;
 import io.synod.transport.aeron.ListenAddress;
@@ -79,11 +72,6 @@ import io.synod.transport.keys.KeyFile;
  */
 public final class NodeProcess implements AutoCloseable
 {
-    /** The wall clock is read at this interval; in between, time advances by the monotonic clock. */
-    private static final long WALL_CLOCK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final int WALL_CLOCK_TRIES = 10;
-    private static final long WALL_CLOCK_ERROR_NS = 1_000;
-
     /**
      * The longest time that the idle replica thread sleeps. The thread also runs the media driver, so the driver's
      * clients and retransmissions may be delayed by this much.
@@ -98,7 +86,8 @@ public final class NodeProcess implements AutoCloseable
     private final ProcessConfig config;
     private final MappedJournal journal;
     private final TransportDriver driver;
-    private final NodeStreams streams;
+    private final AeronTransport transport;
+    private final NodeCore core;
     private final Member member;
     /** Null without the option {@code namedLogs}. */
     private final ReplicaManager manager;
@@ -115,7 +104,7 @@ public final class NodeProcess implements AutoCloseable
     private final NodeObserver observer;
     private final StallWatch stalls;
     private final DiskScan scan;
-    private final GateWatch gateWatch;
+    private final CallQueue recorder;
     private final SkipCoordinator skips;
     private NodeLog log;
     /** The threads' runners, in closing order. The syncer is last, so that it syncs everything the others wrote. */
@@ -128,39 +117,41 @@ public final class NodeProcess implements AutoCloseable
 
     private NodeProcess(
         final ProcessConfig config,
-        final MappedJournal journal,
-        final TransportDriver driver,
-        final Member member,
+        final NodeStorage storage,
+        final AeronTransport transport,
         final MetricsFile metricsFile,
         final DistinctErrorLog errorLog,
         final ReplicatedStateMachine machine,
         final ReplicatedStateMachine spare)
     {
         this.config = config;
-        this.journal = journal;
-        this.driver = driver;
-        this.member = member;
-        streams = member.wiring().streams();
+        this.transport = transport;
+        journal = storage.journal();
+        driver = transport.driver();
         this.metricsFile = metricsFile;
         this.errorLog = errorLog;
         replica = driver.sleeper() == null ? new Sleeper() : driver.sleeper();
         final int memberId = config.member().memberId();
-        faults = new FaultRegister(
-            errorLog::record, member.metrics().counter(Metric.ERRORS), "synod-fault-" + memberId);
-        mailbox = machine == null ? null : newMailbox(machine, spare);
-        machineReport = machine == null ? null : new MachineReport(mailbox.health(), member, errorLog::record);
-        journal.syncer().onNeeded(member.syncer()::wake);
-        duty = member.newDuty(mailbox);
-        final ClusterClock clock = member.wiring().clock();
-        manager = config.hasNamedLogs() ? newReplicaManager() : null;
-        final DutyCycle cycle = new DutyCycle(
-            driver, member.wiring(), duty, manager == null ? null : manager.router(), "synod-replica-" + memberId);
+        final MemberMetrics metrics = new MemberMetrics(
+            metricsFile.countersMetadata(), metricsFile.countersValues(), config.member().environment());
+        faults = new FaultRegister(errorLog::record, metrics.counter(Metric.ERRORS), "synod-fault-" + memberId);
+        recorder = new CallQueue("synod-records-" + memberId, errorLog::record);
+        core = new NodeCore(config.member(), config.hasNamedLogs(), storage, new NodeCore.Services(transport, metrics,
+            PendingMounts.OF_SYSTEM.volumeOf(config.member().directory(), config.member().start()), replica,
+            new Sleeper(), HeapCheck.freeHeap(config.member().replica().limits()), errorLog::record, faults::onError,
+            recorder::add, config.divergences(), ofLog -> MemberProbe.NONE), machine, spare);
+        member = core.main().member();
+        duty = core.main().duty();
+        mailbox = core.main().mailbox();
+        machineReport = core.main().machineReport();
+        manager = core.manager();
+        final DutyCycle cycle = core.cycle();
+        final ClusterClock clock = storage.clock();
+        final NodeStreams streams = member.wiring().streams();
         stalls = new StallWatch(cycle, member.metrics(), driver.probes(), System.nanoTime());
         scan = new DiskScan(config.scan(), memberId, member, manager, errorLog::record);
         observer = newObserver();
-        gateWatch = new GateWatch(member.wiring().gate(), member.metrics().alarms(),
-            new CallQueue("synod-records-" + memberId, errorLog::record));
-        observer.onTick(gateWatch);
+        observer.onTick(core::tick);
         observer.onTick(() -> member.metrics().alarms()
             .set(AlarmKind.OLD_READER, streams.clients.oldReaders.recentRefusal(System.nanoTime())));
         observer.onTick(
@@ -173,8 +164,8 @@ public final class NodeProcess implements AutoCloseable
             observer.onTick(keyFile);
             observer.onTick(() ->
             {
-                member.metrics().set(Metric.REFUSED_DATAGRAMS, streams.ingress().refusedDatagrams());
-                member.metrics().set(Metric.LATE_DATAGRAMS, streams.ingress().lateDatagrams());
+                member.metrics().set(Metric.REFUSED_DATAGRAMS, transport.clients().refusedDatagrams());
+                member.metrics().set(Metric.LATE_DATAGRAMS, transport.clients().lateDatagrams());
             });
         }
         driver.probes().reply(() -> new Probe.Reply(
@@ -182,44 +173,20 @@ public final class NodeProcess implements AutoCloseable
         skips = new SkipCoordinator(
             member, mailbox, this::stuckMethod, manager, new CallQueue("synod-skips-" + memberId, errorLog::record));
         observer.onTick(skips);
-        addRunners(machine, cycle);
+        addRunners(cycle);
     }
 
-    private ApplierMailbox newMailbox(final ReplicatedStateMachine machine, final ReplicatedStateMachine spare)
+    private void addRunners(final DutyCycle cycle)
     {
-        final ApplierMailbox created = new ApplierMailbox(errorLog::record, replica);
-        created.health().trial(TrialRestore.of(spare, errorLog::record));
-        if (machine.limit() != null)
-        {
-            machine.limit().onStart(config.member().memberId(), HeapCheck.freeHeap(config.member().replica().limits()));
-            machine.limit().onMaxCommandLength(config.member().replica().limits().maxCommandLength());
-            created.limit().use(machine.limit());
-        }
-        return created;
-    }
-
-    private ReplicaManager newReplicaManager()
-    {
-        final HeapBudget heap = new HeapBudget(HeapCheck.freeHeap(config.member().replica().limits()));
+        final MemberHost main = core.main();
         if (mailbox != null)
-        {
-            mailbox.limit().share(heap);
-        }
-        return new ReplicaManager(
-            new NodeContext(config.member(), streams, heap, config.divergences(), errorLog::record,
-            faults::onError, member.wiring().gate(), member.wiring().clock()), member, replica);
-    }
-
-    private void addRunners(final ReplicatedStateMachine machine, final DutyCycle cycle)
-    {
-        if (machine != null)
         {
             observer.onTick(machineReport::checkState);
             final Supplier<String> snapshotStall = member::snapshotStall;
             observer.onTick(() -> member.wiring().writers().check(System.nanoTime()));
             observer.onTick(() -> machineReport.checkCall(System.nanoTime(), snapshotStall));
             final IdleStrategy idle = config.idleStrategies().get();
-            addRunner(member.newApplier(member.newReader(), machine, mailbox, config.divergences()),
+            addRunner(main.newApplier(main.newReader(), config.divergences()),
                 idle instanceof BusySpinIdleStrategy ? idle : WokenIdleStrategy.of(idle, mailbox.applier()));
         }
         addRunner(cycle, replicaIdleStrategy(cycle));
@@ -227,16 +194,10 @@ public final class NodeProcess implements AutoCloseable
         {
             manager.threads().agents().forEach(shared -> addRunner(shared.agent(), idleUntilWoken(shared.sleeper())));
         }
-        addRunner(member.newFeeder(replica::wake), idleUntilWoken(member.wiring().feeder()));
-        if (config.member().journal().durability() == Durability.FLUSHED)
-        {
-            addRunner(member.newSyncer(replica::wake), idleUntilWoken(member.syncer()));
-        }
-        else
-        {
-            // With durability WRITTEN, no thread waits for the fsync, so the syncer wakes nobody.
-            addRunner(member.newSyncer(() -> {}), new NapIdleStrategy(new Sleeper(), WokenIdleStrategy.MAX_SLEEP_NS));
-        }
+        addRunner(main.newFeeder(), idleUntilWoken(member.wiring().feeder()));
+        // With durability WRITTEN, no thread waits for the fsync, so nobody needs to wake the syncer.
+        addRunner(main.newSyncer(), config.member().journal().durability() == Durability.FLUSHED ?
+            idleUntilWoken(member.syncer()) : new NapIdleStrategy(new Sleeper(), WokenIdleStrategy.MAX_SLEEP_NS));
     }
 
     private IdleStrategy idleUntilWoken(final Sleeper sleeper)
@@ -328,31 +289,21 @@ public final class NodeProcess implements AutoCloseable
         StartChecks.makeDirectory(memberConfig.directory());
         MappedJournal journal = null;
         TransportDriver driver = null;
-        NodeStreams streams = null;
-        Member member = null;
+        AeronTransport transport = null;
         MetricsFile file = null;
         NodeProcess process = null;
         boolean isStarted = false;
         try
         {
-            // Open the journal first: its lock keeps a second process away from the other files.
-            journal = Member.openJournal(memberConfig);
+            final NodeStorage storage = NodeStorage.open(memberConfig);
+            journal = storage.journal();
             TemporaryFiles.offer(journal, memberConfig.directory());
-            final ClusterClock clock = newClock(memberConfig.memberId());
-            final NodeRecords records = new NodeRecords(memberConfig.directory(), journal.incarnation().digest(),
-                journal.life(), clock.doubt(), System.nanoTime());
             StartChecks.checkAddress(memberConfig);
             file = MetricsFile.create(memberConfig.directory(), memberConfig.memberId());
             final DistinctErrorLog errorLog = new DistinctErrorLog(file.errors(), SystemEpochClock.INSTANCE);
             driver = TransportDriver.launch(memberConfig.transport(), new ClientErrorLimit(errorLog::record));
-            streams = NodeStreams.open(memberConfig, driver);
-            member = new Member(memberConfig, journal,
-                new MemberMetrics(file.countersMetadata(), file.countersValues()), new MemberControl(),
-                new MemberWiring(streams, streams.peers(), new Sleeper(), new Sleeper(),
-                new SnapshotThreads(memberConfig.memberId()), errorLog::record, LogScope.DEFAULT,
-                new PeerGate(records, PendingMounts.OF_SYSTEM.volumeOf(memberConfig.directory(), memberConfig.start()),
-                memberConfig.peerIdentity(), streams.peers(), streams.peers()::mute), clock));
-            process = new NodeProcess(config, journal, driver, member, file, errorLog, machine, spare);
+            transport = AeronTransport.open(memberConfig, driver);
+            process = new NodeProcess(config, storage, transport, file, errorLog, machine, spare);
             process.startThreads();
             isStarted = true;
             return process;
@@ -362,19 +313,13 @@ public final class NodeProcess implements AutoCloseable
             if (process == null)
             {
                 TemporaryFiles.withdraw(journal);
-                CloseHelper.quietCloseAll(member, streams, driver, journal, file);
+                CloseHelper.quietCloseAll(transport, driver, journal, file);
             }
             else if (!isStarted)
             {
                 process.close();
             }
         }
-    }
-
-    private static ClusterClock newClock(final int memberId)
-    {
-        return new ClusterClock(memberId, SystemNanoClock.INSTANCE,
-            new OffsetEpochNanoClock(WALL_CLOCK_TRIES, WALL_CLOCK_ERROR_NS, WALL_CLOCK_INTERVAL_NS));
     }
 
     private void startThreads()
@@ -566,7 +511,7 @@ public final class NodeProcess implements AutoCloseable
     private void end()
     {
         Closing.closeAll(this::leave, scan, () -> Closing.closeAll(runners.toArray(new AgentRunner[0])),
-            gateWatch, skips, this::closeFiles, observer, faults, metricsFile);
+            core::onStopped, recorder::close, skips, this::closeFiles, observer, faults, metricsFile);
     }
 
     private void leave()
@@ -601,7 +546,7 @@ public final class NodeProcess implements AutoCloseable
         }
         try
         {
-            Closing.closeAll(manager == null ? null : manager::close, member, streams, driver, journal);
+            Closing.closeAll(manager == null ? null : manager::close, member, transport, driver, journal);
         }
         catch (final Throwable ex)
         {
@@ -625,9 +570,7 @@ public final class NodeProcess implements AutoCloseable
         try
         {
             final long deadlineNs = System.nanoTime() + 2 * config.member().replica().timing().handOverTimeoutNs();
-            final List<CountDownLatch> leaving = new ArrayList<>(List.of(duty.startLeaving()));
-            leaving.addAll(manager == null ? List.of() : manager.startLeaving());
-            for (final CountDownLatch left : leaving)
+            for (final CountDownLatch left : core.startLeaving())
             {
                 if (!left.await(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS))
                 {

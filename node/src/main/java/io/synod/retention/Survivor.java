@@ -15,7 +15,9 @@ import io.synod.annotation.Internal;
 import io.synod.backup.BackupHead;
 import io.synod.backup.BackupSource;
 import io.synod.backup.BackupWriter;
+import io.synod.backup.Disks;
 import io.synod.backup.SkippedLines;
+import io.synod.backup.SystemDisks;
 import io.synod.journal.InspectedRecord;
 import io.synod.journal.InspectionHandler;
 import io.synod.journal.JournalDamage;
@@ -30,7 +32,6 @@ import io.synod.protocol.ConfigException;
 import io.synod.protocol.Entry;
 import io.synod.protocol.EntryKind;
 import io.synod.role.Acceptor;
-import io.synod.snapshot.DiskSnapshotStorage;
 import io.synod.snapshot.SnapshotHead;
 import io.synod.snapshot.SnapshotInfo;
 import io.synod.snapshot.SnapshotReader;
@@ -78,7 +79,7 @@ public final class Survivor implements AutoCloseable
      */
     public static Survivor open(final Path dataDirectory) throws IOException
     {
-        return open(dataDirectory, false);
+        return open(dataDirectory, false, new SystemDisks());
     }
 
     /**
@@ -87,10 +88,16 @@ public final class Survivor implements AutoCloseable
      */
     public static Survivor openOwn(final Path dataDirectory) throws IOException
     {
-        return open(dataDirectory, true);
+        return openOwn(dataDirectory, new SystemDisks());
     }
 
-    private static Survivor open(final Path dataDirectory, final boolean isOwn) throws IOException
+    /** As {@link #openOwn(Path)}, on the given disks. */
+    public static Survivor openOwn(final Path dataDirectory, final Disks disks) throws IOException
+    {
+        return open(dataDirectory, true, disks);
+    }
+
+    private static Survivor open(final Path dataDirectory, final boolean isOwn, final Disks disks) throws IOException
     {
         final Path journal = dataDirectory.resolve("journal");
         if (Files.notExists(journal))
@@ -98,7 +105,7 @@ public final class Survivor implements AutoCloseable
             throw new ConfigException("there is no directory " + journal + ": specify the directory that the member " +
                 "had as --dir");
         }
-        final JournalInspection files = JournalInspection.open(journal);
+        final JournalInspection files = disks.inspectJournal(journal);
         Survivor opened = null;
         try
         {
@@ -111,7 +118,7 @@ public final class Survivor implements AutoCloseable
             {
                 throw new ConfigException("dataDirectory=" + dataDirectory + " has no log: its member never started");
             }
-            opened = new Survivor(dataDirectory, files, SnapshotStore.inspect(new DiskSnapshotStorage(dataDirectory)));
+            opened = new Survivor(dataDirectory, files, SnapshotStore.inspect(disks.openSnapshots(dataDirectory)));
             return opened;
         }
         finally

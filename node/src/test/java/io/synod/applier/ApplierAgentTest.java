@@ -131,7 +131,8 @@ final class ApplierAgentTest
     @Test
     void aNamedLogDoesNotSpinUntilItAsksWaitingQueriesAgain() throws IOException
     {
-        final ApplierMailbox small = ApplierMailbox.small(problem -> fail(problem), new Sleeper(), new Sleeper());
+        final ApplierMailbox small = new ApplierMailbox(
+            problem -> fail(problem), new Sleeper(), new Sleeper(), ApplierMailbox.DEFAULT_LENGTHS, true);
         startWith(small, () -> 0);
         machine.waitsForChange = true;
         assertTrue(small.inbox().putQuery(new UnsafeBuffer(new byte[PendingQuery.HEADER_LENGTH])));

@@ -5,6 +5,7 @@ import java.util.List;
 
 import org.junit.jupiter.api.Test;
 
+import io.synod.environment.NodeEnvironment;
 import io.synod.member.metrics.MemberMetrics;
 import io.synod.member.metrics.Metric;
 import io.synod.transport.client.NamedLogsStatus;
@@ -19,7 +20,7 @@ final class DiskReportTest
     @Test
     void advisesRetentionOptionsOnlyIfTheMainLogFillsTheDisk()
     {
-        final MemberMetrics metrics = MemberMetrics.unshared();
+        final MemberMetrics metrics = MemberMetrics.unshared(NodeEnvironment.SYSTEM);
         metrics.set(Metric.LOG_HOLD, TruncationBlocker.WHOLE_LOG.ordinal());
         metrics.namedLogs(new NamedLogsStatus(1, 0, 1, 1, 0, 0, 0, 900 << 20, List.of()));
 

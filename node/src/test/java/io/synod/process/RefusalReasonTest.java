@@ -15,7 +15,7 @@ class RefusalReasonTest
     @Test
     void tooFewDescriptorsAreNoFullDisk()
     {
-        final Alarms alarms = new Alarms();
+        final Alarms alarms = new Alarms(System::nanoTime);
         assertEquals(FULL, NodeLog.reasonToRefuse(alarms));
         alarms.raise(AlarmKind.FEW_DESCRIPTORS, "Too many open files");
         assertEquals(

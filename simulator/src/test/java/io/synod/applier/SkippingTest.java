@@ -116,7 +116,8 @@ public final class SkippingTest
     void restart()
     {
         applied.clear();
-        mailbox = ApplierMailbox.small(problem -> {}, new Sleeper(), new Sleeper());
+        mailbox = new ApplierMailbox(
+            problem -> {}, new Sleeper(), new Sleeper(), ApplierMailbox.DEFAULT_LENGTHS, true);
         agent = new ApplierAgent(this::read, new Machine(), mailbox, () -> LAST_SLOT, sequence -> {}, null, 0, 8,
             SkipList.read(directory), SnapshotStore.open(new DiskSnapshotStorage(directory), false), cluster::nowNs);
         agent.onStart();

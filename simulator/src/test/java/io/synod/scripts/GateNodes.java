@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-import io.synod.clock.TimeDoubt;
+import io.synod.clock.UncheckedTime;
 import io.synod.member.peers.DataVolume;
 import io.synod.member.peers.FeatureLevel;
 import io.synod.member.peers.NodeRecords;
@@ -49,7 +50,7 @@ final class GateNodes
 
     final class Node
     {
-        final TimeDoubt doubt = new TimeDoubt();
+        final UncheckedTime unchecked = new UncheckedTime();
         final NodeRecords records;
         final PeerGate gate;
         /** The schema version of its frames, if it acts as an older release; otherwise 0. */
@@ -68,7 +69,8 @@ final class GateNodes
             this.id = id;
             final MemberIdentity own = new MemberIdentity(1, 0, id);
             final CurrentMembership membership = newMembership();
-            records = new NodeRecords(directory(id), digests[id], ++lives[id], doubt, nowNs);
+            records = new NodeRecords(
+                directory(id), digests[id], ++lives[id], unchecked, ThreadLocalRandom.current().nextInt(), nowNs);
             gate = new PeerGate(records, DataVolume.UNKNOWN, own, this::offer, peers -> muted = peers);
             gate.connect(membership);
             encoder = new PeerEncoder(new PeerIdentity(own, membership), this::offer);

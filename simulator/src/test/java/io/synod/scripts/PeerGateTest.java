@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.synod.clock.TimeDoubt;
+import io.synod.clock.UncheckedTime;
 import io.synod.member.peers.FeatureLevel;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.MemberSet;
@@ -36,7 +36,7 @@ public final class PeerGateTest
         self a 1a9793c5d
         starts 1a9793c5d
         level 5 1
-        doubt 0 0 0
+        unchecked 0 0 0
         witnesses 0
         peer 1 b 300c4e1aa
         peer 2 c 45d2c01f2
@@ -318,13 +318,13 @@ public final class PeerGateTest
         final long throughNs = TimeUnit.DAYS.toNanos(20_000);
         final GateNodes nodes = running();
         nodes.crash(1, 2);
-        nodes.node(0).doubt.merge(throughNs, 2, 3);
+        nodes.node(0).unchecked.merge(throughNs, 2, 3);
         nodes.runSeconds(1);
         nodes.start(0);
-        final TimeDoubt doubt = nodes.start(2).doubt;
+        final UncheckedTime unchecked = nodes.start(2).unchecked;
         nodes.runSeconds(1);
 
-        assertEquals(List.of(throughNs, 2L, 3L), List.of(doubt.throughNs(), doubt.endNs(), doubt.lagNs()));
+        assertEquals(List.of(throughNs, 2L, 3L), List.of(unchecked.throughNs(), unchecked.endNs(), unchecked.lagNs()));
     }
 
     @Test

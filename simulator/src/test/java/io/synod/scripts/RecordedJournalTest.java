@@ -4,11 +4,12 @@ package io.synod.scripts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.ThreadLocalRandom;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.synod.clock.TimeDoubt;
+import io.synod.clock.UncheckedTime;
 import io.synod.member.membership.ChecksummedText;
 import io.synod.member.peers.NodeRecords;
 import io.synod.protocol.ConfigException;
@@ -38,7 +39,7 @@ public final class RecordedJournalTest
 
     private NodeRecords start(final int life)
     {
-        return new NodeRecords(directory, 10, life, new TimeDoubt(), 0);
+        return new NodeRecords(directory, 10, life, new UncheckedTime(), ThreadLocalRandom.current().nextInt(), 0);
     }
 
     private static void saveIfDue(final NodeRecords records)

@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
+import org.agrona.concurrent.NanoClock;
+
 import io.synod.NamedLogs;
 import io.synod.SynodException;
 import io.synod.catalog.Catalog;
@@ -39,6 +41,7 @@ final class LocalReplicas implements Replicas, Salvage
     private final ReplicaImports imports;
     private final NamedLogs logs;
     private final Runnable wake;
+    private final NanoClock clock;
     /** The logs that are being opened or deleted. */
     private final Map<Integer, CompletableFuture<Void>> busy = new ConcurrentHashMap<>();
     /** The logs whose new options could not be stored, with the time of the last attempt. */
@@ -57,6 +60,7 @@ final class LocalReplicas implements Replicas, Salvage
         this.imports = imports;
         this.logs = logs;
         this.wake = wake;
+        clock = manager.context().node().environment();
     }
 
     @Override
@@ -108,9 +112,9 @@ final class LocalReplicas implements Replicas, Salvage
         }
         final Long failedNs = unstored.get(id);
         if (!log.plan().options().equals(entry.options()) ||
-            (failedNs != null && System.nanoTime() - failedNs >= RETRY_NS))
+            (failedNs != null && clock.nanoTime() - failedNs >= RETRY_NS))
         {
-            unstored.put(id, System.nanoTime());
+            unstored.put(id, clock.nanoTime());
             await(id, manager.alter(log, entry.options()).thenRun(() -> unstored.remove(id)));
         }
     }

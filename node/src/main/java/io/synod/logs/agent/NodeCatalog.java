@@ -3,24 +3,26 @@ package io.synod.logs.agent;
 
 import java.util.Collection;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 
 import io.synod.MachineKind;
+import io.synod.NamedLogs;
+import io.synod.ReplicatedStateMachine;
 import io.synod.catalog.Catalog;
 import io.synod.catalog.CatalogAgent;
 import io.synod.catalog.CatalogEntry;
+import io.synod.catalog.CatalogLink;
 import io.synod.catalog.LogMembership;
 import io.synod.catalog.ReplicaCheck;
 import io.synod.catalog.Site;
 import io.synod.catalog.ZoneCheck;
-import io.synod.client.logs.ClusterLogs;
+import io.synod.environment.NodeEnvironment;
 import io.synod.logs.LogSurvey;
 import io.synod.logs.NamedReplica;
 import io.synod.logs.ReplicaManager;
 import io.synod.member.metrics.Metric;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
-import io.synod.support.Daemon;
 
 /**
  * Starts the named logs of a node, and runs its {@link CatalogAgent} on a dedicated thread. The agent opens and deletes
@@ -33,30 +35,35 @@ public final class NodeCatalog implements AutoCloseable
     private final int memberId;
     private final ReplicaManager manager;
     private final NamedMachines machines;
+    private final Function<NamedReplica, ReplicatedStateMachine> factory;
     private final ReplicaImports imports;
     private final LocalReplicas replicas;
     private final CatalogAgent agent;
-    private final Thread thread;
+    private final NodeEnvironment.Loop loop;
     private ReplicaCheck check;
-    private volatile boolean isClosed;
+    private long upkeptNs;
 
     public NodeCatalog(
         final int memberId,
         final Site site,
         final ReplicaManager manager,
-        final ClusterLogs logs,
-        final Collection<MachineKind> kinds)
+        final NamedLogs logs,
+        final CatalogLink link,
+        final Collection<MachineKind> kinds,
+        final CatalogProbe probe)
     {
         this.memberId = memberId;
         this.manager = manager;
         machines = new NamedMachines(memberId, logs, manager, kinds);
-        final Thread runner = new Daemon("synod-catalog-" + memberId).newThread(this::run);
-        final Runnable wake = () -> LockSupport.unpark(runner);
-        thread = runner;
+        factory = probe.machines(machines::create);
+        final NodeEnvironment environment = manager.context().node().environment();
+        loop = environment.newLoop("synod-catalog-" + memberId, this::work, manager.context().nodeFaults());
+        upkeptNs = environment.nanoTime();
         imports = new ReplicaImports(manager.context().node(), manager.heap(), logs, id -> catalog().isDropped(id),
             plan -> machines.hasTrait(plan, MachineKind::holdsStateInHeap));
-        replicas = new LocalReplicas(memberId, site, manager, imports, logs, wake);
-        agent = new CatalogAgent(memberId, replicas, replicas, logs.link(), wake, System.nanoTime());
+        replicas = new LocalReplicas(memberId, site, manager, imports, logs, loop::wake);
+        agent = new CatalogAgent(
+            memberId, probe.replicas(replicas), probe.salvage(replicas), link, loop::wake, upkeptNs);
     }
 
     public void start()
@@ -64,9 +71,9 @@ public final class NodeCatalog implements AutoCloseable
         manager.nodesControl().removeOnlyIf(agent::mayRemove);
         imports.deleteIncomplete();
         manager.start(log ->
-            log.plan().id() == Catalog.ID ? agent.newMachine(machines::hasReader) : machines.create(log));
+            log.plan().id() == Catalog.ID ? agent.newMachine(machines::hasReader) : factory.apply(log));
         check = new ReplicaCheck(memberId, replicas);
-        thread.start();
+        loop.start();
     }
 
     /** This node's copy of the catalog, which may be out of date. */
@@ -102,34 +109,6 @@ public final class NodeCatalog implements AutoCloseable
         return new LogSurvey.Listed(entry.name(), entry.isSettled(), isMissing);
     }
 
-    private void run()
-    {
-        try
-        {
-            long upkeptNs = System.nanoTime();
-            while (!isClosed)
-            {
-                final long nowNs = System.nanoTime();
-                final long waitNs = agent.work(nowNs);
-                if (nowNs - upkeptNs >= UPKEEP_NS)
-                {
-                    upkeptNs = nowNs;
-                    machines.upkeep();
-                }
-                // Clear any interrupt, which has no meaning for this thread and would keep it from sleeping.
-                Thread.interrupted();
-                LockSupport.parkNanos(waitNs);
-            }
-        }
-        catch (final Throwable ex)
-        {
-            if (!isClosed)
-            {
-                manager.context().nodeFaults().accept(ex);
-            }
-        }
-    }
-
     /**
      * Stops the thread after its current step. There is no need to wait for that step, because the closing {@link
      * ReplicaManager} rejects its requests.
@@ -137,8 +116,19 @@ public final class NodeCatalog implements AutoCloseable
     @Override
     public void close()
     {
-        isClosed = true;
-        LockSupport.unpark(thread);
+        loop.stop();
         imports.close();
+    }
+
+    private long work(final long nowNs)
+    {
+        final long waitNs = agent.work(nowNs);
+        if (nowNs - upkeptNs >= UPKEEP_NS)
+        {
+            upkeptNs = nowNs;
+            machines.upkeep();
+        }
+
+        return waitNs;
     }
 }

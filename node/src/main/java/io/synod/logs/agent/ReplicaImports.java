@@ -8,14 +8,11 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
-
-import org.agrona.IoUtil;
 
 import io.synod.NamedLogs;
 import io.synod.OrderedLog;
@@ -28,6 +25,7 @@ import io.synod.catalog.ImportSource;
 import io.synod.catalog.LogMembership;
 import io.synod.catalog.Replicas;
 import io.synod.diagnosis.StatusFormat;
+import io.synod.environment.FileTrees;
 import io.synod.journal.DiskStorage;
 import io.synod.logs.LogDirectories;
 import io.synod.logs.LogPlan;
@@ -35,7 +33,6 @@ import io.synod.logs.NamedConfig;
 import io.synod.member.config.MemberConfig;
 import io.synod.protocol.MemberSet;
 import io.synod.spi.ReservedProperties;
-import io.synod.support.Daemon;
 
 /**
  * Writes the directory of a founder (an initial replica) whose log starts from a backup ({@link ImportSource}). Imports
@@ -74,14 +71,13 @@ final class ReplicaImports implements AutoCloseable
         this.dropped = dropped;
         directories = new LogDirectories(node.directory());
         staging = directories.of(LogPlan.CATALOG).resolveSibling("restoring");
-        thread = new ThreadPoolExecutor(0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
-            new Daemon("synod-restore-" + node.memberId()), new ThreadPoolExecutor.DiscardPolicy());
+        thread = node.environment().newPool("synod-restore-" + node.memberId(), 1, error -> {});
     }
 
     /** Deletes the files of an unfinished import. Call this at startup too, to clean up after a crash. */
     void deleteIncomplete()
     {
-        IoUtil.delete(staging.toFile(), true);
+        FileTrees.tryDelete(staging);
     }
 
     /** Imports the log's backup, and then completes with the plan to open. Completes at once if there is no backup. */

@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongUnaryOperator;
 
 import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.concurrent.NanoClock;
 
 import io.synod.feed.FeedTable;
 import io.synod.feed.TimeSearch;
@@ -21,7 +22,7 @@ import io.synod.server.RightsCheck;
 import io.synod.server.Sender;
 import io.synod.server.Senders;
 import io.synod.session.Claimant;
-import io.synod.transport.aeron.ClientIngress;
+import io.synod.transport.aeron.ClientStreams;
 import io.synod.transport.aeron.Sleeper;
 import io.synod.transport.aeron.TransportConfig;
 import io.synod.transport.client.BackupIds;
@@ -71,10 +72,12 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
     /** The first version of the peer protocol in which sessions have owners. */
     private static final int SESSION_OWNERS_SINCE_VERSION = 2;
 
-    private final ClientIngress ingress;
+    private final ClientStreams ingress;
     private final TransportConfig config;
     private final ClientIdentity identity;
     private final int memberId;
+    private final int answerPartLength;
+    private final NanoClock clock;
     private final Long2ObjectHashMap<Link> links = new Long2ObjectHashMap<>();
     private final ReplyStreams replies;
     private final ReplyStreams commands;
@@ -106,6 +109,8 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
         config = member.transport();
         identity = member.identity();
         memberId = member.memberId();
+        answerPartLength = member.tuning().mailbox().answer();
+        clock = member.environment();
     }
 
     /** Wraps an inbox with access control, if there is a key file. */
@@ -114,7 +119,7 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
     {
         return config.keys().isEmpty() ? inbox : new RightsCheck(inbox, scope, this::sender,
             new RightsCheck.Owners(this::ownerOf, sessionOwners), authorizer,
-            line -> audit.orders.write(line, System.nanoTime()), line -> audit.refusals.write(line, System.nanoTime()));
+            line -> audit.orders.write(line, clock.nanoTime()), line -> audit.refusals.write(line, clock.nanoTime()));
     }
 
     private Sender sender()
@@ -186,7 +191,7 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
             return null;
         }
         links.put(connectionId, new Link(answers, channel, commandsStreamId, owner()));
-        return new ReplyEncoder(identity, memberId, connectionId, answers.stream);
+        return new ReplyEncoder(identity, memberId, connectionId, answers.stream, answerPartLength);
     }
 
     @Override

@@ -6,7 +6,9 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-import io.synod.transport.aeron.ResponseLink;
+import org.agrona.concurrent.NanoClock;
+
+import io.synod.transport.aeron.ResponseStream;
 
 /**
  * Manages a node's outgoing streams to clients. A node has one instance for responses, and one for subscription data.
@@ -25,13 +27,13 @@ final class ReplyStreams
     /** The stream for all connections that name the same channel and stream id. */
     static final class Shared
     {
-        final ResponseLink stream;
+        final ResponseStream stream;
         private final String key;
         private final long openedNs;
         private int connections;
         private long leftNs;
 
-        private Shared(final String key, final ResponseLink stream, final long openedNs)
+        private Shared(final String key, final ResponseStream stream, final long openedNs)
         {
             this.key = key;
             this.stream = stream;
@@ -43,18 +45,21 @@ final class ReplyStreams
     @FunctionalInterface
     interface Opener
     {
-        ResponseLink open(String channel, int streamId, int termLength);
+        ResponseStream open(String channel, int streamId, int termLength);
     }
 
     private final Opener opener;
     private final int termLength;
     private final Map<String, Shared> byKey = new HashMap<>();
     private final Set<Shared> unused = new HashSet<>();
-    private long sweptNs = System.nanoTime();
+    private final NanoClock clock;
+    private long sweptNs;
 
-    ReplyStreams(final Opener opener, final int termLength)
+    ReplyStreams(final Opener opener, final int termLength, final NanoClock clock)
     {
         this.opener = opener;
+        this.clock = clock;
+        sweptNs = clock.nanoTime();
         this.termLength = termLength;
     }
 
@@ -73,10 +78,10 @@ final class ReplyStreams
     private Shared join(final String key, final String channel, final int streamId)
     {
         Shared shared = byKey.get(key);
-        final long nowNs = System.nanoTime();
+        final long nowNs = clock.nanoTime();
         if (shared == null || shared.stream.isFailed() && nowNs - shared.openedNs >= REOPEN_AFTER_NS)
         {
-            final ResponseLink stream = opener.open(channel, streamId, termLength);
+            final ResponseStream stream = opener.open(channel, streamId, termLength);
             if (stream == null)
             {
                 return null;
@@ -94,7 +99,7 @@ final class ReplyStreams
     void leave(final Shared shared)
     {
         shared.connections--;
-        shared.leftNs = System.nanoTime();
+        shared.leftNs = clock.nanoTime();
         if (shared.connections == 0 && !closeIfUseless(shared, shared.leftNs))
         {
             unused.add(shared);
@@ -104,9 +109,9 @@ final class ReplyStreams
     /** Closes the streams that no connection has reused in time. */
     void closeUnused()
     {
-        if (!unused.isEmpty() && System.nanoTime() - sweptNs >= SWEEP_INTERVAL_NS)
+        if (!unused.isEmpty() && clock.nanoTime() - sweptNs >= SWEEP_INTERVAL_NS)
         {
-            sweptNs = System.nanoTime();
+            sweptNs = clock.nanoTime();
             unused.removeIf(shared -> closeIfUseless(shared, sweptNs));
         }
     }

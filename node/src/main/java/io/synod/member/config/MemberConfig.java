@@ -4,6 +4,7 @@ package io.synod.member.config;
 import java.nio.file.Path;
 
 import io.synod.desk.DeskConfig;
+import io.synod.environment.NodeEnvironment;
 import io.synod.journal.JournalConfig;
 import io.synod.replica.ReplicaConfig;
 import io.synod.transport.MemberIdentity;
@@ -33,7 +34,9 @@ public record MemberConfig(
     LiveOptions live,
     StartRules start,
     long readLeaseNs,
-    Activation activation)
+    Activation activation,
+    Tuning tuning,
+    NodeEnvironment environment)
 {
     /** Longest part of a batch that is sent to a subscriber at once, in bytes. */
     public static final int MAX_PART_LENGTH = 32 << 10;

@@ -98,4 +98,10 @@ public final class MemberControl
     {
         removable = condition;
     }
+
+    /** Whether the main log may remove a node now. */
+    public boolean mayRemove(final int id)
+    {
+        return removable.test(id);
+    }
 }

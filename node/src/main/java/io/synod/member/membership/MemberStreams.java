@@ -8,7 +8,7 @@ import io.synod.protocol.MemberSet;
 import io.synod.quorum.CurrentMembership;
 import io.synod.replica.ReplicaView;
 import io.synod.transport.aeron.MemberAddresses;
-import io.synod.transport.aeron.PeerChannels;
+import io.synod.transport.aeron.PeerLinks;
 import io.synod.transport.client.ClusterMembers;
 
 /**
@@ -28,14 +28,14 @@ final class MemberStreams
     private final MemberAddresses configured;
     private final ReplicaView view;
     private final CurrentMembership membership;
-    private final PeerChannels peers;
+    private final PeerLinks peers;
     private MemberTable table;
     private ClusterMembers members;
     private int followedEpoch;
     private long searches;
     private long nonMembers;
 
-    MemberStreams(final MemberConfig config, final ReplicaView view, final PeerChannels peers)
+    MemberStreams(final MemberConfig config, final ReplicaView view, final PeerLinks peers)
     {
         memberId = config.memberId();
         ownsStreams = !config.isNamed();

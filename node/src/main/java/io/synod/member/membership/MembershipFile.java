@@ -35,7 +35,7 @@ public record MembershipFile(Path directory)
     private static final String HEAD = "synod-membership 1";
 
     /** Returns null if the initial membership is still in effect. */
-    KnownMembers read()
+    public KnownMembers read()
     {
         final List<String> lines = MembersFile.readLines(directory.resolve(NAME), HEAD, 3);
         return lines == null ? null : parse(lines);
@@ -69,7 +69,7 @@ public record MembershipFile(Path directory)
     }
 
     /** Writes the file, or throws. Used at a member's first startup, which cannot continue without the file. */
-    void write(final KnownMembers members)
+    public void write(final KnownMembers members)
     {
         MembersFile.store(directory, NAME, textOf(members));
     }

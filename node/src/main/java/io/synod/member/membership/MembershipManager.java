@@ -26,7 +26,7 @@ import io.synod.replica.ReplicaView;
 import io.synod.transport.AdmissionSender;
 import io.synod.transport.Admissions;
 import io.synod.transport.HelloInbox;
-import io.synod.transport.aeron.PeerChannels;
+import io.synod.transport.aeron.PeerLinks;
 import io.synod.transport.client.ClusterMembers;
 import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
@@ -68,6 +68,7 @@ public final class MembershipManager implements Admissions, HelloInbox
     private final MembershipFile file;
     private final long formation;
     private final long leaderTimeoutNs;
+    private final long leaderlessRestNs;
     private final int windowSlots;
     private final BooleanSupplier hasOlderMember;
     /** The members whose release does not support membership changes, including any that are silent. */
@@ -92,7 +93,7 @@ public final class MembershipManager implements Admissions, HelloInbox
     public MembershipManager(
         final MemberConfig config,
         final Replica replica,
-        final PeerChannels peers,
+        final PeerLinks peers,
         final BootstrapSenders senders,
         final KnownMembers initial,
         final BooleanSupplier hasOlderMember,
@@ -104,6 +105,7 @@ public final class MembershipManager implements Admissions, HelloInbox
         this.hasOlderMember = hasOlderMember;
         hellos = senders.hellos();
         leaderTimeoutNs = config.replica().timing().leaderTimeoutNs();
+        leaderlessRestNs = config.tuning().leaderlessRestNs();
         windowSlots = config.replica().limits().windowSlots();
         memberId = config.memberId();
         isNamed = config.isNamed();
@@ -234,7 +236,7 @@ public final class MembershipManager implements Admissions, HelloInbox
         {
             return leaderTimeoutNs;
         }
-        return view.isLeaderAlive() ? Replica.UNTIL_WOKEN : INTERVAL_NS;
+        return view.isLeaderAlive() ? Replica.UNTIL_WOKEN : leaderlessRestNs;
     }
 
     private boolean hasNextVoters()
@@ -480,7 +482,7 @@ public final class MembershipManager implements Admissions, HelloInbox
         // The node can delay a removal until the member's replicas of named logs have moved elsewhere. Return
         // MEMBERSHIP_OLD meanwhile, because clients of all releases retry on that code. Skip this check for the last
         // voter, as its replicas have nowhere to move: propose() rejects that removal with the real reason.
-        final boolean mayGo = table.voters() == MemberSet.EMPTY || control.removable.test(id);
+        final boolean mayGo = table.voters() == MemberSet.EMPTY || control.mayRemove(id);
         return mayGo ? propose(table, MemberSet.NOBODY) : Proposal.MEMBERSHIP_OLD;
     }
 

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
+import org.agrona.concurrent.NanoClock;
+
 import io.synod.transport.client.Alarm;
 import io.synod.transport.client.AlarmKind;
 
@@ -17,12 +19,18 @@ public final class Alarms
     }
 
     private final Map<AlarmKind, Raised> raised = new EnumMap<>(AlarmKind.class);
+    private final NanoClock clock;
+
+    public Alarms(final NanoClock clock)
+    {
+        this.clock = clock;
+    }
 
     /** Raises an alarm, or updates the cause of an active one. */
     public synchronized void raise(final AlarmKind kind, final String cause)
     {
         final Raised before = raised.get(kind);
-        raised.put(kind, new Raised(Alarm.causeOf(cause), before == null ? System.nanoTime() : before.sinceNs()));
+        raised.put(kind, new Raised(Alarm.causeOf(cause), before == null ? clock.nanoTime() : before.sinceNs()));
     }
 
     public synchronized void clear(final AlarmKind kind)
@@ -61,7 +69,7 @@ public final class Alarms
             // Avoids allocation: an idle node calls this fifty times a second for each log.
             return List.of();
         }
-        final long nowNs = System.nanoTime();
+        final long nowNs = clock.nanoTime();
         return raised.entrySet().stream().map(entry -> new Alarm(entry.getKey(),
             TimeUnit.NANOSECONDS.toMillis(nowNs - entry.getValue().sinceNs()), entry.getValue().cause())).toList();
     }

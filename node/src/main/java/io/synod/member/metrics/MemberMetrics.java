@@ -18,6 +18,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 import org.agrona.concurrent.status.CountersManager;
 
+import io.synod.environment.NodeEnvironment;
 import io.synod.machine.VersionedPart;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.client.Histogram;
@@ -42,7 +43,8 @@ public final class MemberMetrics
     private static final int TYPE_ID = 2011;
 
     private final AtomicCounter[] counters;
-    private final Alarms alarms = new Alarms();
+    private final NodeEnvironment environment;
+    private final Alarms alarms;
     private final ElectionCauses elections = new ElectionCauses(this);
     private volatile String members = "";
     private volatile NamedLogsStatus namedLogs;
@@ -56,8 +58,10 @@ public final class MemberMetrics
     private final AtomicReferenceArray<Histogram> roundTimes = new AtomicReferenceArray<>(Long.SIZE);
 
     /** Registers a counter for each {@link Metric}, in their order. Both buffers must be filled with zeros. */
-    public MemberMetrics(final AtomicBuffer metadata, final AtomicBuffer values)
+    public MemberMetrics(final AtomicBuffer metadata, final AtomicBuffer values, final NodeEnvironment environment)
     {
+        this.environment = environment;
+        alarms = new Alarms(environment);
         final CountersManager manager = new CountersManager(metadata, values, StandardCharsets.US_ASCII);
         final Metric[] all = Metric.values();
         counters = new AtomicCounter[all.length];
@@ -67,19 +71,21 @@ public final class MemberMetrics
         }
     }
 
-    private MemberMetrics(final AtomicCounter[] counters)
+    private MemberMetrics(final AtomicCounter[] counters, final NodeEnvironment environment)
     {
+        this.environment = environment;
+        alarms = new Alarms(environment);
         this.counters = counters;
     }
 
     /** Creates metrics that no other process reads. */
-    public static MemberMetrics unshared()
+    public static MemberMetrics unshared(final NodeEnvironment environment)
     {
         final int count = Metric.values().length;
         final ByteBuffer values = ByteBuffer.allocateDirect(count * Long.BYTES);
         return new MemberMetrics(IntStream.range(0, count)
             .mapToObj(i -> new AtomicCounter(new UnsafeBuffer(values, i * Long.BYTES, Long.BYTES), 0))
-            .toArray(AtomicCounter[]::new));
+            .toArray(AtomicCounter[]::new), environment);
     }
 
     /**
@@ -151,7 +157,7 @@ public final class MemberMetrics
 
     private long ageMs(final Metric time)
     {
-        return Math.max(0, System.currentTimeMillis() - get(time));
+        return Math.max(0, environment.time() - get(time));
     }
 
     /** Publishes the membership, in the format of the option {@code members}. */

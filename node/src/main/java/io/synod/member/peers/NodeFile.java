@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-import io.synod.clock.TimeDoubt;
+import io.synod.clock.UncheckedTime;
 import io.synod.member.membership.ChecksummedText;
 import io.synod.member.membership.MembersFile;
 import io.synod.protocol.MemberSet;
@@ -23,7 +23,7 @@ import io.synod.protocol.Votes;
  *   self 91f0c2ba0e44d601 3c5d2c01f2      this directory's digest and latest mark
  *   starts 17e0a44b1 2e5d2c01f2           see {@link StartHistory}
  *   level 5 1c                            the level's floor, and the journal's life in which it was stored
- *   doubt 0 0 0                           see {@link TimeDoubt}
+ *   doubt 0 0 0                           see {@link UncheckedTime}
  *   witnesses 0                           the set of members that have seen a later mark
  *   journal 0 0 0 7 5be1 3 0 ...          see {@link Journal}
  *   peer 1 03ee5d1f7a90b2c4 3b00c4e1aa 7 10000002f
@@ -36,7 +36,7 @@ import io.synod.protocol.Votes;
  * peers and begin with three zeros, which that release reads as "nothing is known of peer 0".
  */
 record NodeFile(
-    long digest, StartHistory history, int level, int life, Doubt doubt, long witnesses, List<Journal> journals,
+    long digest, StartHistory history, int level, int life, Unchecked unchecked, long witnesses, List<Journal> journals,
     List<Peer> peers)
 {
     private static final String NAME = "node";
@@ -44,7 +44,7 @@ record NodeFile(
     private static final int FIXED_LINES = 5;
     private static final int RADIX = 16;
 
-    record Doubt(long throughNs, long endNs, long lagNs)
+    record Unchecked(long throughNs, long endNs, long lagNs)
     {
     }
 
@@ -87,12 +87,12 @@ record NodeFile(
         if (lines.isEmpty() || lines.get(0)[0] != digest)
         {
             return new NodeFile(
-                digest, StartHistory.EMPTY, 0, 0, new Doubt(0, 0, 0), MemberSet.EMPTY, List.of(), List.of());
+                digest, StartHistory.EMPTY, 0, 0, new Unchecked(0, 0, 0), MemberSet.EMPTY, List.of(), List.of());
         }
         final long[] level = lines.get(2);
-        final long[] doubt = lines.get(3);
+        final long[] unchecked = lines.get(3);
         return new NodeFile(digest, new StartHistory(lines.get(1), lines.get(0)[1]), (int)level[0], (int)level[1],
-            new Doubt(doubt[0], doubt[1], doubt[2]), lines.get(4)[0],
+            new Unchecked(unchecked[0], unchecked[1], unchecked[2]), lines.get(4)[0],
             linesNamed(text, "journal").map(Journal::of).toList(), linesNamed(text, "peer")
             .map(peer -> new Peer((int)peer[0], peer[1], peer[2], (int)optional(peer, 3), optional(peer, 4)))
             .toList());
@@ -120,7 +120,7 @@ record NodeFile(
         addLine(text, "self", digest, history.mark());
         addLine(text, "starts", history.starts());
         addLine(text, "level", level, life);
-        addLine(text, "doubt", doubt.throughNs, doubt.endNs, doubt.lagNs);
+        addLine(text, "doubt", unchecked.throughNs, unchecked.endNs, unchecked.lagNs);
         addLine(text, "witnesses", witnesses);
         journals.forEach(journal -> addLine(text, "journal", journal.numbers()));
         peers.forEach(peer -> addLine(text, "peer", peer.id, peer.digest, peer.mark, peer.version, peer.volume));

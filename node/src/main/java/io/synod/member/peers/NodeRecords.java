@@ -3,7 +3,6 @@ package io.synod.member.peers;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -13,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
-import io.synod.clock.TimeDoubt;
+import io.synod.clock.UncheckedTime;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.PeerIdentity;
@@ -29,11 +28,11 @@ public final class NodeRecords
 
     final long digest;
     final FeatureLevel level = new FeatureLevel();
-    final TimeDoubt doubt;
+    final UncheckedTime unchecked;
 
     private final Path directory;
     private final int life;
-    private final int startId = new SecureRandom().nextInt();
+    private final int startId;
     private final AtomicLongArray peerDigests = new AtomicLongArray(PeerIdentity.DIGESTS_LENGTH);
     private final AtomicLongArray peerMarks = new AtomicLongArray(PeerIdentity.DIGESTS_LENGTH);
     private final AtomicLongArray peerVolumes = new AtomicLongArray(PeerIdentity.DIGESTS_LENGTH);
@@ -52,12 +51,19 @@ public final class NodeRecords
      * Reads the directory's file, and adds this start to it. Throws if the directory is known to be outdated. {@code
      * life} is the journal's count of starts, which every release advances.
      */
-    public NodeRecords(final Path directory, final long digest, final int life, final TimeDoubt doubt, final long nowNs)
+    public NodeRecords(
+        final Path directory,
+        final long digest,
+        final int life,
+        final UncheckedTime unchecked,
+        final int startId,
+        final long nowNs)
     {
+        this.startId = startId;
         this.directory = directory;
         this.digest = digest;
         this.life = life;
-        this.doubt = doubt;
+        this.unchecked = unchecked;
         saved = NodeFile.read(directory, digest);
         witnesses = saved.witnesses();
         if (witnesses != MemberSet.EMPTY)
@@ -72,7 +78,7 @@ public final class NodeRecords
             level.raiseTo(saved.level());
             saved.peers().forEach(peer -> recordVersion(peer.id(), peer.version()));
         }
-        doubt.merge(saved.doubt().throughNs(), saved.doubt().endNs(), saved.doubt().lagNs());
+        unchecked.merge(saved.unchecked().throughNs(), saved.unchecked().endNs(), saved.unchecked().lagNs());
         // Release 1.0.0 records no journals, but its level's life is that of the main one.
         restore(new NodeFile.Journal(RecordedJournal.MAIN_LOG, digest, saved.life(), 0, List.of()));
         saved.journals().forEach(this::restore);
@@ -229,14 +235,14 @@ public final class NodeRecords
 
     private boolean hasUnsavedChanges()
     {
-        return hasChanges || level.floor() != saved.level() || doubt.throughNs() != saved.doubt().throughNs() ||
-            doubt.endNs() != saved.doubt().endNs() || doubt.lagNs() != saved.doubt().lagNs();
+        return hasChanges || level.floor() != saved.level() || unchecked.throughNs() != saved.unchecked().throughNs() ||
+            unchecked.endNs() != saved.unchecked().endNs() || unchecked.lagNs() != saved.unchecked().lagNs();
     }
 
     public boolean isSaveDue(final long nowNs)
     {
         final boolean isUrgent = hasUrgentChanges || level.floor() != saved.level() ||
-            doubt.throughNs() - saved.doubt().throughNs() > TimeDoubt.MARGIN_NS / 2;
+            unchecked.throughNs() - saved.unchecked().throughNs() > UncheckedTime.MARGIN_NS / 2;
         return isUrgent && !isFailing ||
             nowNs - savedNs >= MARK_INTERVAL_NS && (hasBeenActive || isFailing || hasUnsavedChanges());
     }
@@ -253,7 +259,8 @@ public final class NodeRecords
         hasUrgentChanges = false;
         savedNs = nowNs;
         final NodeFile next = new NodeFile(digest, history, level.floor(), life,
-            new NodeFile.Doubt(doubt.throughNs(), doubt.endNs(), doubt.lagNs()), witnesses, storedJournals(),
+            new NodeFile.Unchecked(unchecked.throughNs(), unchecked.endNs(), unchecked.lagNs()), witnesses,
+            storedJournals(),
             IntStream.range(0, peerDigests.length()).filter(peer -> digestOf(peer) != 0)
             .mapToObj(peer -> new NodeFile.Peer(peer, digestOf(peer), markOf(peer), versionOf(peer), volumeOf(peer)))
             .toList());

@@ -39,7 +39,7 @@ public final class PeerGate
     /** Null until the member takes part in the main log. */
     private CurrentMembership membership;
     /** The peers that are known to send their state. This and the following fields are {@link MemberSet}s. */
-    private long speakers;
+    private long checkable;
     private long checked;
     private long due;
     private long muted;
@@ -48,7 +48,7 @@ public final class PeerGate
     private long roundNs;
     private long sentNs;
     private long announcedMark;
-    private long announcedDoubtNs;
+    private long announcedUncheckedNs;
     private int announcedFloor;
     /** The epoch of the membership for which the level was computed. */
     private int levelEpoch;
@@ -118,10 +118,10 @@ public final class PeerGate
         }
         if (origin.version() < NodeStateChannel.SINCE_VERSION)
         {
-            speakers = MemberSet.without(speakers, peer);
+            checkable = MemberSet.without(checkable, peer);
             return true;
         }
-        speakers = MemberSet.with(speakers, peer);
+        checkable = MemberSet.with(checkable, peer);
         if (origin.templateId() == NodeStateChannel.TEMPLATE_ID)
         {
             onStateFrame(buffer, offset, length);
@@ -172,7 +172,7 @@ public final class PeerGate
             recordVersion(peer, origin.version());
             records.recordVolume(peer, state.volume);
             records.level.raiseTo(state.featureLevel);
-            records.doubt.merge(state.doubtThroughNs, state.doubtEndNs, state.doubtLagNs);
+            records.unchecked.merge(state.doubtThroughNs, state.doubtEndNs, state.doubtLagNs);
         }
     }
 
@@ -223,15 +223,15 @@ public final class PeerGate
             roundNs = nowNs;
             refused = refusedLately;
             refusedLately = MemberSet.EMPTY;
-            due |= membership.peersOf(memberId) & speakers;
+            due |= membership.peersOf(memberId) & checkable;
         }
-        if (records.mark() != announcedMark || records.doubt.throughNs() - announcedDoubtNs > INTERVAL_NS ||
+        if (records.mark() != announcedMark || records.unchecked.throughNs() - announcedUncheckedNs > INTERVAL_NS ||
             records.level.floor() != announcedFloor)
         {
             announcedFloor = records.level.floor();
             announcedMark = records.mark();
-            announcedDoubtNs = records.doubt.throughNs();
-            due |= membership.peersOf(memberId) & speakers;
+            announcedUncheckedNs = records.unchecked.throughNs();
+            due |= membership.peersOf(memberId) & checkable;
         }
         return due == MemberSet.EMPTY || nowNs - sentNs < RETRY_NS ? 0 : sendDue(nowNs);
     }
@@ -259,9 +259,9 @@ public final class PeerGate
         state.volume = volumeId;
         state.recordedVolume = records.volumeOf(peer);
         state.featureLevel = records.level.floor();
-        state.doubtThroughNs = records.doubt.throughNs();
-        state.doubtEndNs = records.doubt.endNs();
-        state.doubtLagNs = records.doubt.lagNs();
+        state.doubtThroughNs = records.unchecked.throughNs();
+        state.doubtEndNs = records.unchecked.endNs();
+        state.doubtLagNs = records.unchecked.lagNs();
         return channel.send(peer, state);
     }
 }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.member.storage;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
@@ -11,9 +9,7 @@ import org.agrona.CloseHelper;
 import io.synod.backup.SkippedLines;
 import io.synod.feed.EntryReader;
 import io.synod.journal.Durability;
-import io.synod.journal.MappedJournal;
 import io.synod.member.config.MemberConfig;
-import io.synod.protocol.Entry;
 import io.synod.replica.Replica;
 import io.synod.retention.BackupSender;
 import io.synod.retention.RetentionConfig;
@@ -22,8 +18,8 @@ import io.synod.retention.SnapshotMailbox;
 import io.synod.retention.SnapshotSource;
 import io.synod.retention.SnapshotThrottle;
 import io.synod.retention.SnapshotTransfer;
+import io.synod.retention.TruncatableLog;
 import io.synod.role.Limits;
-import io.synod.snapshot.DiskSnapshotStorage;
 import io.synod.snapshot.SnapshotStore;
 import io.synod.transport.FrameSink;
 import io.synod.transport.PeerIdentity;
@@ -53,7 +49,8 @@ public final class MemberSnapshots implements AutoCloseable
         this.config = config;
         this.reports = reports;
         store = SnapshotStore.open(
-            new DiskSnapshotStorage(config.directory()), config.journal().durability() == Durability.FLUSHED);
+            config.environment().openSnapshots(config.directory()),
+            config.journal().durability() == Durability.FLUSHED);
         writer = writers.newLane(reports);
         throttle = writers.turns;
         // DiskReport sets the reserve of a named log, once the log is long enough to be truncated.
@@ -71,7 +68,7 @@ public final class MemberSnapshots implements AutoCloseable
     {
         return new BackupSender(
             new BackupSender.Parts(store, mailbox, log, reports, () -> SkippedLines.read(config.directory())),
-            hasMachine, config.identity().clusterId(), System::currentTimeMillis, MemberConfig.MAX_PART_LENGTH);
+            hasMachine, config.identity().clusterId(), config.environment()::time, MemberConfig.MAX_PART_LENGTH);
     }
 
     /**
@@ -86,33 +83,25 @@ public final class MemberSnapshots implements AutoCloseable
         return limits.maxSessions() * (SESSION_LENGTH + (2L * limits.rememberedRequests() + 2) * Long.BYTES);
     }
 
-    /** Size of the disk; {@link RetentionConfig#ALL} if that is not known. */
+    /** The size of the member's disk; unlimited if it is unknown. */
     public long diskBytes()
     {
-        try
-        {
-            final long length = config.isNamed() ? config.directory().toFile().getTotalSpace() :
-                Files.getFileStore(config.directory()).getTotalSpace();
-            return length > 0 ? length : RetentionConfig.ALL;
-        }
-        catch (final IOException unknown)
-        {
-            return RetentionConfig.ALL;
-        }
+        final long length = config.environment().totalBytes(config.directory());
+        return length > 0 ? length : RetentionConfig.ALL;
     }
 
     /** Creates the retention manager, which runs on the replica thread. */
     public RetentionManager newRetentionManager(
         final RetentionConfig retention,
         final Replica replica,
-        final MappedJournal journal,
+        final TruncatableLog log,
         final SnapshotSource machine,
         final PeerIdentity identity,
         final FrameSink peers)
     {
         final RetentionManager manager = new RetentionManager(
             retention,
-            new RetentionManager.Parts(replica, new TruncatableJournal(journal, new Entry()), machine, store, mailbox,
+            new RetentionManager.Parts(replica, log, machine, store, mailbox,
                 new SnapshotEncoder(identity, peers), writer, reports),
             config.replica().timing().leaderTimeoutNs());
         manager.share(throttle);

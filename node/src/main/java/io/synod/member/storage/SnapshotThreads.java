@@ -6,9 +6,11 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
+import io.synod.environment.NodeEnvironment;
 import io.synod.retention.SnapshotThrottle;
 import io.synod.retention.SnapshotWork;
 import io.synod.runtime.FlightEvents;
@@ -28,13 +30,15 @@ public final class SnapshotThreads
     private static final long STOP_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(5);
 
     final SnapshotThrottle turns = new SnapshotThrottle();
-    private final Daemon threads;
+    private final NodeEnvironment environment;
+    private final ThreadFactory threads;
     private final Deque<Job> waiting = new ArrayDeque<>();
     private final List<Job> running = new ArrayList<>();
 
-    public SnapshotThreads(final int memberId)
+    public SnapshotThreads(final int memberId, final NodeEnvironment environment)
     {
-        threads = new Daemon("synod-snapshot-" + memberId);
+        this.environment = environment;
+        threads = environment.newThreads("synod-snapshot-" + memberId);
     }
 
     /** {@code reports} receives what the jobs throw. */
@@ -110,7 +114,7 @@ public final class SnapshotThreads
                 synchronized (SnapshotThreads.this)
                 {
                     running.remove(this);
-                    startWaiting(System.nanoTime());
+                    startWaiting(environment.nanoTime());
                 }
             }
         }
@@ -140,7 +144,7 @@ public final class SnapshotThreads
                 {
                     waiting.addLast(new Job(this, work));
                 }
-                startWaiting(System.nanoTime());
+                startWaiting(environment.nanoTime());
             }
         }
 

@@ -4,9 +4,11 @@ package io.synod.member.storage;
 import java.util.Objects;
 
 import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.NanoClock;
 
 import io.synod.journal.Syncer;
 import io.synod.journal.SystemErrors;
+import io.synod.member.config.MemberConfig;
 import io.synod.member.metrics.Alarms;
 import io.synod.transport.client.AlarmKind;
 
@@ -17,15 +19,18 @@ public final class SyncerAgent implements Agent
     private final int memberId;
     private final Alarms alarms;
     private final Runnable onForced;
+    private final NanoClock clock;
     /** The last alarm raised; null while the journal has space. */
     private AlarmKind reportedAlarm;
     /** The cause in that alarm. It changes with the free space. */
     private String reportedRefusal;
 
-    public SyncerAgent(final Syncer syncer, final int memberId, final Alarms alarms, final Runnable onForced)
+    public SyncerAgent(
+        final Syncer syncer, final MemberConfig config, final Alarms alarms, final Runnable onForced)
     {
         this.syncer = syncer;
-        this.memberId = memberId;
+        memberId = config.memberId();
+        clock = config.environment();
         this.alarms = alarms;
         this.onForced = onForced;
     }
@@ -33,7 +38,7 @@ public final class SyncerAgent implements Agent
     @Override
     public int doWork()
     {
-        final int workCount = syncer.doWork(System.nanoTime());
+        final int workCount = syncer.doWork(clock.nanoTime());
         if (workCount > 0)
         {
             onForced.run();

@@ -6,7 +6,7 @@ import io.synod.protocol.Entry;
 import io.synod.retention.TruncatableLog;
 
 /** Presents the member's journal as a {@link TruncatableLog}, through which the retention code truncates it. */
-record TruncatableJournal(MappedJournal journal, Entry probe) implements TruncatableLog
+public record TruncatableJournal(MappedJournal journal, Entry probe) implements TruncatableLog
 {
     @Override
     public long tailPosition()

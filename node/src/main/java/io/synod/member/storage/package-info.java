@@ -2,8 +2,8 @@
 /**
  * A member's use of its files: syncs and reads the journal, and writes snapshots.
  * <p>
- * May import: member.config, member.metrics, retention, feed, runtime, desk, and the modules that this module depends
- * on.
+ * May import: environment, member.config, member.metrics, retention, feed, runtime, desk, and the modules that this
+ * module depends on.
  */
 @Internal
 package io.synod.member.storage;

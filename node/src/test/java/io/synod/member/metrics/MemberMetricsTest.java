@@ -9,6 +9,7 @@ import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
+import io.synod.environment.NodeEnvironment;
 import io.synod.transport.client.LinkStatus;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.SnapshotOutcome;
@@ -23,13 +24,14 @@ final class MemberMetricsTest
     private static final long HOUR_MS = 3_600_000;
 
     private final MemberMetrics metrics = new MemberMetrics(
-        new UnsafeBuffer(ByteBuffer.allocateDirect(64 << 10)), new UnsafeBuffer(ByteBuffer.allocateDirect(16 << 10)));
+        new UnsafeBuffer(ByteBuffer.allocateDirect(64 << 10)), new UnsafeBuffer(ByteBuffer.allocateDirect(16 << 10)),
+            NodeEnvironment.SYSTEM);
     private final MemberStatus status = new MemberStatus();
 
     @Test
     void theLinkToARemovedMemberIsNotListed()
     {
-        final MemberMetrics own = MemberMetrics.unshared();
+        final MemberMetrics own = MemberMetrics.unshared(NodeEnvironment.SYSTEM);
         final LinkStatus kept = new LinkStatus(1, 1, 0, 0, 0, 0, 0, 0);
         own.links(() -> List.of(kept, new LinkStatus(2, 1, 0, 0, 0, 0, 0, 0)));
         own.set(Metric.MEMBERS, 0b011);

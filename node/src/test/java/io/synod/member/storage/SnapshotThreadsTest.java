@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+import io.synod.environment.NodeEnvironment;
 import io.synod.retention.SnapshotWork;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -22,7 +23,7 @@ final class SnapshotThreadsTest implements SnapshotWork
 {
     private static final int JOBS = 100;
 
-    private final SnapshotThreads threads = new SnapshotThreads(63);
+    private final SnapshotThreads threads = new SnapshotThreads(63, NodeEnvironment.SYSTEM);
     private final List<Throwable> reports = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Void> mayEnd = new CompletableFuture<>();
     private final Semaphore started = new Semaphore(0);
@@ -75,7 +76,7 @@ final class SnapshotThreadsTest implements SnapshotWork
     {
         final CompletableFuture<Throwable> report = new CompletableFuture<>();
         final Error error = new AssertionError("broken");
-        new SnapshotThreads(0).newLane(report::complete).execute(() ->
+        new SnapshotThreads(0, NodeEnvironment.SYSTEM).newLane(report::complete).execute(() ->
         {
             throw error;
         });

@@ -21,7 +21,7 @@ final class ClockMutants
         "if (Math.abs(ownOffsetNs - offsetNs) >",
         "if (ownOffsetNs - offsetNs >"),
         Mutant.of("A replica expires commands by its own wall clock", "E1", CLOCK,
-        "return isFromFuture ? replicatedNs : Math.min(replicatedNs, pastNs - doubt.delayOf(oldestNs));",
+        "return isFromFuture ? replicatedNs : Math.min(replicatedNs, pastNs - unchecked.delayOf(oldestNs));",
         "return wall.nanoTime();"),
         Mutant.of("A node that has never met a majority expires commands by its own clock", "E1", CLOCK,
         "        if (basis == Basis.NONE || !isSettled)\n        {\n            return 0;",
@@ -56,13 +56,13 @@ final class ClockMutants
 
     /** Mistakes in the delay of expiry. For {@code ClusterClockTest}. */
     static final List<Mutant> OF_DOUBTS = List.of(
-        Mutant.of("Commands with a time in doubt expire without a delay", "E1", CLOCK,
-            " - doubt.delayOf(oldestNs)", ""),
+        Mutant.of("Commands with a time in unchecked expire without a delay", "E1", CLOCK,
+            " - unchecked.delayOf(oldestNs)", ""),
         Mutant.of("An unchecked time raises no doubt", "E1", CLOCK,
             "else if (hasUsedUncheckedTime)", "else if (false)"),
-        Mutant.of("The end of a doubt measures no lag", "E1", "clock/TimeDoubt.java",
+        Mutant.of("The end of a unchecked measures no lag", "E1", "clock/UncheckedTime.java",
             "lagNs = Math.max(lagNs, timeNs - throughNs);", ""),
-        Mutant.of("Commands from after a doubt expire late too", "T5", "clock/TimeDoubt.java",
+        Mutant.of("Commands from after a unchecked expire late too", "T5", "clock/UncheckedTime.java",
             "return entryTimeNs > ", "return entryTimeNs > 0 ? lagNs : entryTimeNs > "));
 
     private ClockMutants()

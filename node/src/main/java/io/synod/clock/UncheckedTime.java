@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
  * entries look older than they are once the clocks agree again, so their expiry is postponed by the difference. Nodes
  * store this and tell each other. One thread changes it, and any thread may read it.
  */
-public final class TimeDoubt
+public final class UncheckedTime
 {
     /** Entries up to this much after {@link #throughNs} are in doubt too, because it is stored and sent with delays. */
     public static final long MARGIN_NS = TimeUnit.MINUTES.toNanos(1);

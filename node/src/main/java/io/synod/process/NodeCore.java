@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.process;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+import io.synod.ReplicatedStateMachine;
+import io.synod.applier.DivergenceReports;
+import io.synod.applier.HeapBudget;
+import io.synod.logs.NodeContext;
+import io.synod.logs.ReplicaManager;
+import io.synod.machine.TrialRestore;
+import io.synod.member.MemberHost;
+import io.synod.member.MemberProbe;
+import io.synod.member.clients.MemberWiring;
+import io.synod.member.clients.NodeStreams;
+import io.synod.member.config.MemberConfig;
+import io.synod.member.membership.MemberControl;
+import io.synod.member.metrics.MemberMetrics;
+import io.synod.member.peers.DataVolume;
+import io.synod.member.peers.PeerGate;
+import io.synod.member.storage.SnapshotThreads;
+import io.synod.server.LogScope;
+import io.synod.transport.aeron.PeerLinks;
+import io.synod.transport.aeron.Sleeper;
+
+/**
+ * Assembles a node from its storage and its transport: the main log's member, the peer gate, the named logs and the
+ * duty cycle. It starts no thread. {@link NodeProcess} runs it on threads, and the simulator in virtual time.
+ */
+public final class NodeCore
+{
+    /**
+     * What the process, or the simulator, gives to the node.
+     *
+     * @param volume   identifies the file system of the data directory; see {@link DataVolume}.
+     * @param replica  wakes the thread that runs the {@link #cycle}.
+     * @param syncer   wakes the thread that runs the main log's syncer.
+     * @param freeHeap the heap that state machines may fill, in bytes.
+     * @param reports  gets the errors that stop nothing.
+     * @param faults   gets the errors of named logs that must stop the node.
+     * @param recorder writes the file {@code node}, which must not delay the replica thread.
+     */
+    public record Services(
+        NodeTransport transport,
+        MemberMetrics metrics,
+        DataVolume volume,
+        Sleeper replica,
+        Sleeper syncer,
+        long freeHeap,
+        Consumer<Throwable> reports,
+        Consumer<Throwable> faults,
+        Executor recorder,
+        DivergenceReports divergences,
+        Function<MemberConfig, MemberProbe> probes)
+    {
+    }
+
+    private final MemberHost main;
+    private final ReplicaManager manager;
+    private final DutyCycle cycle;
+    private final GateWatch gateWatch;
+
+    /** The state machine may be null, and so may its spare instance for a {@link TrialRestore}. */
+    public NodeCore(
+        final MemberConfig config,
+        final boolean hasNamedLogs,
+        final NodeStorage storage,
+        final Services services,
+        final ReplicatedStateMachine machine,
+        final ReplicatedStateMachine spare)
+    {
+        final PeerLinks peers = services.transport().peers();
+        final NodeStreams streams = new NodeStreams(config, peers, services.transport().clients());
+        final PeerGate gate =
+            new PeerGate(storage.records(), services.volume(), config.peerIdentity(), peers, peers::mute);
+        final HeapBudget heap = new HeapBudget(services.freeHeap());
+        final MemberWiring wiring = new MemberWiring(streams, peers, services.syncer(), new Sleeper(),
+            new SnapshotThreads(config.memberId(), config.environment()), services.reports(), LogScope.DEFAULT, gate,
+            storage.clock());
+        main = new MemberHost(config, storage.journal(), services.metrics(), new MemberControl(), wiring,
+            new MemberHost.Application(
+                machine, TrialRestore.of(spare, services.reports()), heap, services.replica(), new Sleeper()),
+            services.probes().apply(config));
+        if (hasNamedLogs && machine != null)
+        {
+            main.mailbox().limit().share(heap);
+        }
+
+        final NodeContext context = new NodeContext(config, streams, heap, services.divergences(), services.reports(),
+            services.faults(), gate, storage.clock(), services.probes());
+        manager = hasNamedLogs ? new ReplicaManager(context, main.member(), services.replica()) : null;
+        cycle = new DutyCycle(services.transport(), config.environment(), wiring, main.duty(),
+            hasNamedLogs ? manager.router() : null, "synod-replica-" + config.memberId());
+        gateWatch = new GateWatch(gate, services.metrics().alarms(), services.recorder(), config.environment());
+    }
+
+    public MemberHost main()
+    {
+        return main;
+    }
+
+    /** The named logs, which the caller must start; null without them. */
+    public ReplicaManager manager()
+    {
+        return manager;
+    }
+
+    /** The work of the replica thread, for all logs. */
+    public DutyCycle cycle()
+    {
+        return cycle;
+    }
+
+    /** Keeps the file {@code node} and its alarm current. Call this many times a second, off the replica thread. */
+    public void tick()
+    {
+        gateWatch.run();
+    }
+
+    /** Asks all logs to hand over leadership. Each latch opens when its log has done so, or has given up. */
+    public List<CountDownLatch> startLeaving()
+    {
+        final List<CountDownLatch> leaving = new ArrayList<>(List.of(main.duty().startLeaving()));
+        leaving.addAll(manager == null ? List.of() : manager.startLeaving());
+        return leaving;
+    }
+
+    /** Saves the file {@code node} for the last time. Call this when the agents have stopped. */
+    public void onStopped()
+    {
+        gateWatch.onClose();
+    }
+}
