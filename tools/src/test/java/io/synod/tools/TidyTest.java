@@ -24,6 +24,7 @@ class TidyTest
         FILES.forEach(file -> findings.addAll(HouseRules.check(file)));
         FILES.forEach(file -> findings.addAll(AeronRules.check(file)));
         FILES.forEach(file -> findings.addAll(SystemRules.check(file)));
+        FILES.forEach(file -> findings.addAll(EnvironmentRules.check(file)));
         findings.addAll(PackageRules.check(FILES));
         findings.addAll(ModuleRules.check(FILES));
 
