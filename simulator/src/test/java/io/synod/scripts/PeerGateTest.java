@@ -36,7 +36,7 @@ public final class PeerGateTest
         self a 1a9793c5d
         starts 1a9793c5d
         level 5 1
-        unchecked 0 0 0
+        doubt 0 0 0
         witnesses 0
         peer 1 b 300c4e1aa
         peer 2 c 45d2c01f2

@@ -56,13 +56,13 @@ final class ClockMutants
 
     /** Mistakes in the delay of expiry. For {@code ClusterClockTest}. */
     static final List<Mutant> OF_DOUBTS = List.of(
-        Mutant.of("Commands with a time in unchecked expire without a delay", "E1", CLOCK,
+        Mutant.of("Commands with a time in doubt expire without a delay", "E1", CLOCK,
             " - unchecked.delayOf(oldestNs)", ""),
         Mutant.of("An unchecked time raises no doubt", "E1", CLOCK,
             "else if (hasUsedUncheckedTime)", "else if (false)"),
-        Mutant.of("The end of a unchecked measures no lag", "E1", "clock/UncheckedTime.java",
+        Mutant.of("The end of a doubt measures no lag", "E1", "clock/UncheckedTime.java",
             "lagNs = Math.max(lagNs, timeNs - throughNs);", ""),
-        Mutant.of("Commands from after a unchecked expire late too", "T5", "clock/UncheckedTime.java",
+        Mutant.of("Commands from after a doubt expire late too", "T5", "clock/UncheckedTime.java",
             "return entryTimeNs > ", "return entryTimeNs > 0 ? lagNs : entryTimeNs > "));
 
     private ClockMutants()

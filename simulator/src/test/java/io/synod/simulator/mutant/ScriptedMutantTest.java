@@ -59,7 +59,7 @@ final class ScriptedMutantTest
         Mutant.of("A member below the level is heard", LEVEL, GATE, "if (isTooOld)", "if (false)"),
         Mutant.of("A member below the level still gets frames", LEVEL, GATE, "mute.accept(muted);", ""),
         Mutant.of("A doubt about the time does not reach a peer", "time.md", GATE,
-            "state.doubtThroughNs = records.doubt.throughNs();", "state.doubtThroughNs = 0;"));
+            "state.doubtThroughNs = records.unchecked.throughNs();", "state.doubtThroughNs = 0;"));
 
     private static final String BACKFILL = "replica/Backfill.java";
     private static final String RETAINED = "protocol-truncation.md, backfill";
