@@ -221,7 +221,7 @@ final class Candidate extends ReplicaPart
         {
             return workCount;
         }
-        if (campaign.isBelowTruncation())
+        if (campaign.isBelowTruncation() || campaign.checkMixesChains())
         {
             campaign.end();
         }

@@ -46,6 +46,7 @@ public final class Campaign
     private final long[] gapFrom = new long[LIMIT];
     private final long[] askedNs = new long[LIMIT];
     private final long[] chainBallots = new long[LIMIT];
+    private final long[] chainFroms = new long[LIMIT];
     private final long[] acceptedThroughs = new long[LIMIT];
     private final long[] firstSlotsKept = new long[LIMIT];
 
@@ -58,6 +59,9 @@ public final class Campaign
     /** The members whose whole promise has arrived. {@code started} has those that have sent at least one part. */
     private long complete;
     private long started;
+    /** The members whose promises this campaign ignores, and the next one; see {@link #checkMixesChains}. */
+    private long excluded;
+    private long nextExcluded;
     private long progressNs;
 
     public Campaign(final CurrentMembership membership, final int initialSlots)
@@ -79,6 +83,8 @@ public final class Campaign
         nextSlot = newFromSlot;
         complete = MemberSet.EMPTY;
         started = MemberSet.EMPTY;
+        excluded = nextExcluded;
+        nextExcluded = MemberSet.EMPTY;
         progressNs = nowNs;
         stage = Stage.PREPARING;
         recovered.reset(newFromSlot);
@@ -103,7 +109,8 @@ public final class Campaign
             askedNs[from] = NEVER;
         }
         final boolean isPlausible = part.slotLimit() - fromSlot <= MAX_RECOVERED_SLOTS;
-        if (stage != Stage.PREPARING || isComplete(from) || !continues || !isPlausible)
+        if (stage != Stage.PREPARING || isComplete(from) || !continues || !isPlausible ||
+            MemberSet.contains(excluded, from))
         {
             return;
         }
@@ -118,6 +125,7 @@ public final class Campaign
         progressNs = nowNs;
         started = MemberSet.with(started, from);
         chainBallots[from] = part.chainBallot();
+        chainFroms[from] = part.chainFrom();
         if (part.isLast())
         {
             complete = MemberSet.with(complete, from);
@@ -139,9 +147,7 @@ public final class Campaign
         {
             return false;
         }
-        final long top = recoveryEndOf(fromSlot - 1);
-        final long membershipSlot = recovered.firstMembership(top - 1);
-        for (long slot = fromSlot; slot <= (membershipSlot == Slot.NONE ? top : membershipSlot); slot++)
+        for (long slot = lastToRecover(); slot >= fromSlot; slot--)
         {
             if (recovered.isInDoubt(slot) &&
                 membership.get().countVoters(complete & ~recovered.faulty(slot)) < membership.quorum().phase1())
@@ -150,6 +156,13 @@ public final class Campaign
             }
         }
         return true;
+    }
+
+    private long lastToRecover()
+    {
+        final long top = recoveryEndOf(fromSlot - 1);
+        final long membershipSlot = recovered.firstMembership(top - 1);
+        return membershipSlot == Slot.NONE ? top : membershipSlot;
     }
 
     /**
@@ -163,6 +176,28 @@ public final class Campaign
             if (firstSlotsKept[id] > fromSlot)
             {
                 return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Whether a member has lost a header in its chain, and the others know that slot only from a lower ballot. Their
+     * value may be a void one, which does not fit between its neighbors in that chain. The campaign must then be
+     * abandoned. The next one does without that member, as {@link #hasQuorum} has shown to be possible.
+     */
+    public boolean checkMixesChains()
+    {
+        for (long slot = lastToRecover(); slot >= fromSlot; slot--)
+        {
+            final long damaged = recovered.isInDoubt(slot) && recovered.holders(slot) != 0 ? recovered.faulty(slot) : 0;
+            for (int id = MemberSet.first(damaged); id != MemberSet.NOBODY; id = MemberSet.next(damaged, id))
+            {
+                if (chainBallots[id] > recovered.ballot(slot) && chainFroms[id] <= slot)
+                {
+                    nextExcluded = excluded | damaged;
+                    return true;
+                }
             }
         }
         return false;

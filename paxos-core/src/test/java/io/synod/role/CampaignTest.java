@@ -89,6 +89,27 @@ final class CampaignTest
         assertValues(B2);
     }
 
+    /** Member 1's value for slot 2 is void. Between the values of member 0, it would break the chain. */
+    @Test
+    void aLostHeaderIsNotFilledFromAnOlderChain()
+    {
+        final PromisePart damaged = new PromisePart().summary(B2, 1, 3, 0, 1).range(1, 4, true);
+        damaged.add(1, B2, B2, checksum(1, B2), EntryKind.NO_OP);
+        damaged.add(2, Ballot.NONE, Ballot.NONE, 0, EntryKind.FAULTY);
+        damaged.add(3, B2, B2, checksum(3, B2), EntryKind.NO_OP);
+        for (final boolean isFirst : new boolean[]{true, false})
+        {
+            campaign.start(isFirst ? B3 : OWN, 1, 0);
+            promise(0, damaged);
+            promise(1, part(B1, 1, 2, B1, B1));
+            promise(2, part(B1, 1, 1, B1));
+            assertTrue(campaign.hasQuorum());
+            assertEquals(isFirst, campaign.checkMixesChains());
+        }
+        campaign.recover();
+        assertValues(B1, B1);
+    }
+
     /** Scenario members RecoveryEndLow. */
     @Test
     void theRecoveryEndIsNeverBelowWhatTheCandidateKnowsDecided()
