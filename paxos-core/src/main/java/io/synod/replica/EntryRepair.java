@@ -89,7 +89,9 @@ final class EntryRepair extends ReplicaPart
             return false;
         }
         final boolean isDecided = slot <= log.decidedThrough();
-        if (log.repairInPlace(entry) || isDecided && slot <= peerDecidedThrough && log.storeAgain(entry))
+        // A repair may release an acknowledgement. If that cannot be deferred now, the next round fetches again.
+        if (!log.gate.isFull() &&
+            (log.repairInPlace(entry) || isDecided && slot <= peerDecidedThrough && log.storeAgain(entry)))
         {
             rounds = 0;
             restartGivingUp(step.nowNs());
@@ -145,8 +147,8 @@ final class EntryRepair extends ReplicaPart
         }
         if (isSlow() && rounds / MemberSet.size(heard) % 2 == 1)
         {
-            // A peer that has truncated the start of a range sends nothing of it, but may have the end.
-            slot = askedLimit - 1;
+            // A peer that has truncated the start of a range sends nothing of it, so try each later start in turn.
+            slot = askedLimit - 1 - (rounds / MemberSet.size(heard) / 2 - 1) % (askedLimit - slot);
         }
         final long timeoutNs = 2 * times.retransmitNs(peer) + times.deliveryNs(peer, nowNs);
         dueNs = nowNs + Math.max(timeoutNs, isSlow() ? SLOW_NS : 0);
