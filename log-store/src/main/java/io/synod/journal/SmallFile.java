@@ -17,6 +17,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  */
 final class SmallFile
 {
+    private static final int MAX_HEADER_LENGTH = 64;
     private static final int FORMAT_OFFSET = 8;
 
     private SmallFile()
@@ -114,11 +115,32 @@ final class SmallFile
             return;
         }
         final int format = buffer.getInt(offset + FORMAT_OFFSET, LITTLE_ENDIAN);
-        if (buffer.getLong(offset, LITTLE_ENDIAN) == magic && format > newestFormat)
+        if (buffer.getLong(offset, LITTLE_ENDIAN) == magic && format > newestFormat &&
+            !hasDamagedFormat(buffer, offset, newestFormat))
         {
             throw new StorageFault(name, "has format version " + format + ", but this release reads only up to " +
                 newestFormat + ": it was written by a newer release. Use that release.");
         }
+    }
+
+    /** Whether a header matches its checksum with a known format, so that only the number of its format has changed. */
+    private static boolean hasDamagedFormat(final DirectBuffer buffer, final int offset, final int newestFormat)
+    {
+        final UnsafeBuffer header = new UnsafeBuffer(new byte[Math.min(MAX_HEADER_LENGTH, buffer.capacity() - offset)]);
+        header.putBytes(0, buffer, offset, header.capacity());
+        for (int format = 1; format <= newestFormat; format++)
+        {
+            header.putInt(FORMAT_OFFSET, format, LITTLE_ENDIAN);
+            // The checksum follows the last field, wherever that is in this file and format.
+            for (int at = FORMAT_OFFSET + Integer.BYTES; at + Integer.BYTES <= header.capacity(); at += Integer.BYTES)
+            {
+                if (checksum(header, 0, at) == header.getInt(at, LITTLE_ENDIAN))
+                {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     static boolean isIntact(final DirectBuffer buffer, final long magic, final int checksumOffset)

@@ -346,6 +346,7 @@ final class RecoveryTest
     {
         openWith(1).close();
         storage.flip(name, 8, 8);
+        storage.flip(name, 16, 1);
         final int newest = Mark.NAME.equals(name) ? 5 : Identity.NAME.equals(name) ? 1 : 2;
 
         assertMessage(assertThrows(StorageFault.class, this::reopen),
@@ -357,9 +358,21 @@ final class RecoveryTest
     {
         openWith(1).close();
         storage.flip(Mark.NAME, 512 + 8, 8);
+        storage.flip(Mark.NAME, 512 + 16, 1);
 
         assertMessage(assertThrows(StorageFault.class, this::reopen), "mark: has format version 9", "reads only up " +
             "to 5");
+    }
+
+    @Test
+    void aChangedBitInTheFormatIsDamage()
+    {
+        openWith(1).close();
+        storage.flip(Mark.NAME, 512 + 8, 8);
+        reopen().close();
+        storage.flip(Identity.NAME, 8, 8);
+
+        assertTrue(assertThrows(StorageFault.class, this::reopen).isDamage());
     }
 
     @Test

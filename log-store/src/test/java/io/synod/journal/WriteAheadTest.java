@@ -151,6 +151,7 @@ class WriteAheadTest
     {
         start(shared);
         shared.flip(WriteAheadFile.NAME, 8, 4);
+        shared.flip(WriteAheadFile.NAME, 16, 1);
 
         assertRefused(shared, "has format version 5, but this release reads only up to 1");
     }
