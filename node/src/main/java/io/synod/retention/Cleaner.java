@@ -207,7 +207,8 @@ final class Cleaner extends RetentionPart
         }
         if (isExpiring() && untilExpiryNs() == 0)
         {
-            final long expired = truncation.unneededThrough(Math.min(covered, expiry.expiredThrough(ageNs)));
+            // Search as findWanted does. Records can be out of slot order, so another range may give another result.
+            final long expired = Math.min(covered, truncation.unneededThrough(expiry.expiredThrough(ageNs)));
             if (expired > expiry.emptyThrough())
             {
                 log.dropThrough(expired);
