@@ -40,7 +40,7 @@ final class ReplicatedContext implements ServiceContext
     final EventBuffer events = new EventBuffer(DEFAULT_EVENT_BYTES);
     final NamedTimers timers = new NamedTimers(0);
     final KeyedOutcomes outcomes = new KeyedOutcomes();
-    final Brake brake = new Brake();
+    final StateQuota quota = new StateQuota();
     final Presences presences;
 
     /** The active version, and its encoding. While the version is 0, the encoding is that of this code. */
@@ -279,7 +279,7 @@ final class ReplicatedContext implements ServiceContext
         if (isFormat2())
         {
             outcomes.writeTo(out);
-            brake.writeTo(out);
+            quota.writeTo(out);
         }
     }
 
@@ -295,6 +295,6 @@ final class ReplicatedContext implements ServiceContext
         {
             outcomes.restore(in);
         }
-        brake.restore(isFormat2() ? Blocks.read(in) : new byte[0]);
+        quota.restore(isFormat2() ? Blocks.read(in) : new byte[0]);
     }
 }

@@ -116,7 +116,7 @@ final class RequestRunner
     {
         try
         {
-            if (isCommand && context.isFormat2() && context.brake.obey(request, length))
+            if (isCommand && context.isFormat2() && context.quota.apply(request, length))
             {
                 error = null;
                 begin(sequence).writeEndObject();
@@ -189,7 +189,7 @@ final class RequestRunner
         final RequestReader.Call call = context.encoding.requests.read(bytes, length);
         if (isCommand)
         {
-            context.brake.check(call.method());
+            context.quota.check(call.method());
         }
         if (call.checksCaller())
         {

@@ -54,7 +54,7 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     private final ServiceRights rights;
     private final ServiceCode code;
     private final LiveState state;
-    private final ServiceHeap heap = new ServiceHeap(context.brake);
+    private final ServiceHeap heap = new ServiceHeap(context.quota);
     private final MigrationRehearsal rehearsal;
     private final WholeState whole;
     private final CodeWatch codeWatch;

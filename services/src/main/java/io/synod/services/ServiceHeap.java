@@ -12,7 +12,7 @@ final class ServiceHeap
     /** A smaller state is not to blame if other state machines have filled the heap. */
     private static final long MIN_ALARM_BYTES = 1 << 20;
 
-    private final Brake brake;
+    private final StateQuota quota;
     private final AtomicReference<byte[]> order = new AtomicReference<>();
     /** 0 if the application has set none. */
     private long limit;
@@ -24,9 +24,9 @@ final class ServiceHeap
     volatile long othersBytes;
     volatile long otherLogsBytes;
 
-    ServiceHeap(final Brake brake)
+    ServiceHeap(final StateQuota quota)
     {
-        this.brake = brake;
+        this.quota = quota;
     }
 
     /** Call this before the member starts. */
@@ -50,7 +50,7 @@ final class ServiceHeap
     void onMeasured(final long bytes, final long sequence, final boolean hasDefaultLimit)
     {
         final boolean isOver = limit > 0 ? bytes > limit : hasDefaultLimit && isUnsafe(bytes);
-        order.set(brake.isSetTo(isOver, allowed) ? null : Brake.orderOf(sequence, isOver, allowed));
+        order.set(quota.isSetTo(isOver, allowed) ? null : StateQuota.orderOf(sequence, isOver, allowed));
     }
 
     private boolean isUnsafe(final long bytes)
@@ -68,7 +68,7 @@ final class ServiceHeap
         return usedBytes;
     }
 
-    /** Returns an order for the {@link Brake}, or null. If it is lost, the next measurement makes another. */
+    /** Returns an order for the {@link StateQuota}, or null. If it is lost, the next measurement makes another. */
     byte[] takeOrder()
     {
         return order.getAndSet(null);
@@ -77,7 +77,7 @@ final class ServiceHeap
     /** See {@link io.synod.StateLimit#alarm}. */
     String alarm()
     {
-        if (brake.isOn())
+        if (quota.isOn())
         {
             return "a service rejects commands, because its state has reached its limit: raise -Xmx or withHeapLimit";
         }

@@ -59,7 +59,7 @@ final class ServiceRights implements StateLimit
         final int length,
         final Consumer<String> refusals)
     {
-        if (CallerStamps.isStamped(request, offset, length) || Brake.isOrder(request, offset, length))
+        if (CallerStamps.isStamped(request, offset, length) || StateQuota.isOrder(request, offset, length))
         {
             refusals.accept("its request to a service names a caller or a limit, which only members may do");
             return new UnsafeBuffer(DENIED);

@@ -150,7 +150,7 @@ final class WholeState implements ServiceState
     @Override
     public boolean isHashDue(final long previousNs, final long timeNs)
     {
-        if (!isLarge() && !context.brake.isOn())
+        if (!isLarge() && !context.quota.isOn())
         {
             return false;
         }

@@ -186,7 +186,7 @@ class LargeStateTest
     void clientsCannotSetALimitAndDamagedOrdersStopNothing()
     {
         final Host<State> host = Host.active(service(0));
-        final byte[] order = Brake.orderOf(1, true, List.of("clear"));
+        final byte[] order = StateQuota.orderOf(1, true, List.of("clear"));
         final byte[] sent = host.service.limit().authorize(
             new Caller("ann", "", true, true, false), new UnsafeBuffer(order), 0, order.length, why -> {}).byteArray();
         assertTrue(ServiceRights.isDenied(sent, sent.length));

@@ -16,12 +16,13 @@ import io.synod.services.events.Blocks;
 
 /**
  * Rejects a service's commands while its state is over its limit. Members measure the state at different times, and
- * may have different limits, so they switch the brake with a command in the log: <code>{"@limit":[7,true,"remove"]}
+ * may have different limits, so they enforce the quota through a command in the log: <code>{"@limit":[7,true,"remove"]}
  * </code> has the sequence of the measurement, whether the state was too large, and the methods that stay allowed.
  */
-final class Brake
+final class StateQuota
 {
     private static final String HEAD = "{\"@limit\":[";
+    private static final byte[] HEAD_BYTES = HEAD.getBytes(StandardCharsets.US_ASCII);
     private static final Pattern ORDER =
         Pattern.compile(Pattern.quote(HEAD) + "(\\d{1,18}),(true|false)((?:,\"[^\"]++\")*+)]}");
 
@@ -52,10 +53,11 @@ final class Brake
         return isEqual;
     }
 
-    /** Obeys an order, unless it rests on an older measurement. Returns false if the request is no order. */
-    boolean obey(final byte[] request, final int length)
+    /** Applies an order, unless it rests on an older measurement. Returns false if the request is no order. */
+    boolean apply(final byte[] request, final int length)
     {
-        if (length <= HEAD.length() || request[2] != '@' || request[3] != 'l')
+        if (length <= HEAD_BYTES.length ||
+            !Arrays.equals(request, 0, HEAD_BYTES.length, HEAD_BYTES, 0, HEAD_BYTES.length))
         {
             return false;
         }
@@ -104,7 +106,7 @@ final class Brake
         order = new byte[0];
         measuredSequence = 0;
         isOn = false;
-        if (stored.length > 0 && !obey(stored, stored.length))
+        if (stored.length > 0 && !apply(stored, stored.length))
         {
             throw new IOException("the limit in the service's snapshot is malformed");
         }
