@@ -155,6 +155,8 @@
         <testng.version>7.12.0</testng.version>
         <spring.boot.version>4.2.0</spring.boot.version>
         <postgresql.version>42.7.15</postgresql.version>
+        <jimfs.version>1.3.2</jimfs.version>
+        <guava.version>33.8.0-jre</guava.version>
         <mariadb.version>4.0.0</mariadb.version>
         <picocli.version>4.7.7</picocli.version>
         <xchart.version>4.0.3</xchart.version>
@@ -349,6 +351,17 @@
                 <version>${junit.version}</version>
                 <type>pom</type>
                 <scope>import</scope>
+            </dependency>
+            <dependency>
+                <!-- The file system of simulated nodes. -->
+                <groupId>com.google.jimfs</groupId>
+                <artifactId>jimfs</artifactId>
+                <version>${jimfs.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.google.guava</groupId>
+                <artifactId>guava</artifactId>
+                <version>${guava.version}</version>
             </dependency>
             <dependency>
                 <!-- The TLA+ checker, so that the tests can hold the specification and the code against each other. -->

@@ -21,7 +21,6 @@
         <grpc.version>1.86.0</grpc.version>
         <!-- Newer than what gRPC and jetcd ask for. Who uses the gateway gets them too, as dependencies of its own. -->
         <netty.version>4.2.22.Final</netty.version>
-        <guava.version>33.8.0-jre</guava.version>
         <protobuf.version>4.37.0</protobuf.version>
         <gson.version>2.15.0</gson.version>
         <errorprone.annotations.version>2.53.0</errorprone.annotations.version>

@@ -21,13 +21,20 @@ module io.synod.node
     exports io.synod.client.backup to io.synod.tools;
     exports io.synod.client.logs to io.synod.tools;
     exports io.synod.clock to io.synod.simulator;
+    exports io.synod.environment to io.synod.simulator;
     exports io.synod.feed to io.synod.simulator;
     exports io.synod.handle to io.synod.simulator, io.synod.tools;
     exports io.synod.http to io.synod.tools, io.synod.zookeeper;
     exports io.synod.logs to io.synod.simulator, io.synod.tools;
+    exports io.synod.logs.agent to io.synod.simulator;
     exports io.synod.machine to io.synod.simulator;
-    exports io.synod.member to io.synod.tools;
-    exports io.synod.member.membership to io.synod.tools;
+    exports io.synod.member to io.synod.simulator, io.synod.tools;
+    exports io.synod.member.config to io.synod.simulator;
+    exports io.synod.member.membership to io.synod.simulator, io.synod.tools;
+    exports io.synod.member.metrics to io.synod.simulator;
+    exports io.synod.member.peers to io.synod.simulator;
+    exports io.synod.member.storage to io.synod.simulator;
     exports io.synod.options to io.synod.etcd, io.synod.kafka, io.synod.tools, io.synod.zookeeper;
+    exports io.synod.process to io.synod.simulator;
     exports io.synod.server to io.synod.simulator;
 }

@@ -3,6 +3,7 @@
 module io.synod.simulator
 {
     requires transitive io.synod.node;
+    requires com.google.common.jimfs;
     requires io.synod.codecs;
     requires io.synod.testkit;
 

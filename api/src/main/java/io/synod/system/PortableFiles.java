@@ -4,6 +4,7 @@ package io.synod.system;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -27,10 +28,16 @@ public final class PortableFiles
     /** Makes the names in a directory durable. Does nothing on Windows, where Java cannot open a directory. */
     public static void syncDirectory(final Path directory) throws IOException
     {
-        if (CURRENT.syncsDirectories())
+        if (syncsDirectory(directory))
         {
             sync(directory, StandardOpenOption.READ);
         }
+    }
+
+    /** Whether a directory can be synced. One on Windows cannot, nor one in a file system of the JVM's own. */
+    public static boolean syncsDirectory(final Path directory)
+    {
+        return CURRENT.syncsDirectories() && directory.getFileSystem().equals(FileSystems.getDefault());
     }
 
     private static void sync(final Path path, final StandardOpenOption mode) throws IOException

@@ -8,6 +8,7 @@ import org.agrona.concurrent.NanoClock;
 
 import io.synod.annotation.Internal;
 import io.synod.journal.DiskReserves;
+import io.synod.journal.Incarnation;
 import io.synod.journal.JournalInspection;
 import io.synod.journal.MappedJournal;
 import io.synod.journal.SharedDescriptors;
@@ -19,8 +20,14 @@ import io.synod.snapshot.SnapshotStorage;
 @Internal
 public interface Disks extends NanoClock
 {
-    /** Unpredictable bits, as for the identity of a journal. */
+    /** Returns unpredictable bits. */
     long randomLong();
+
+    /** Draws the identity that the journal in a directory gets if it is new. */
+    default Incarnation newIncarnation(final Path journalDirectory)
+    {
+        return new Incarnation(randomLong(), randomLong());
+    }
 
     /** Opens or creates the directory of a main log's journal, and locks it. */
     Storage openJournal(Path directory);

@@ -13,7 +13,6 @@ import org.agrona.concurrent.NanoClock;
 
 import io.synod.journal.DiskStorage;
 import io.synod.journal.Durability;
-import io.synod.journal.Incarnation;
 import io.synod.journal.JournalConfig;
 import io.synod.journal.MappedJournal;
 import io.synod.journal.Syncer;
@@ -123,7 +122,7 @@ public final class Restore implements BackupCheck.Contents, AutoCloseable
         RestoreMark.begin(directory);
         final long nextSlot;
         try (MappedJournal journal = MappedJournal.open(disks.openJournal(directory.resolve(JOURNAL)),
-            config.withDurability(Durability.FLUSHED), new Incarnation(disks.randomLong(), disks.randomLong()));
+            config.withDurability(Durability.FLUSHED), disks.newIncarnation(directory.resolve(JOURNAL)));
             SnapshotStore snapshots = SnapshotStore.open(disks.openSnapshots(directory), true);
             Restore restore = new Restore(
                 disks.forRestore(directory, journal), journal.syncer(), disks, snapshots, through))

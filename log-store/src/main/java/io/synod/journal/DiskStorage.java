@@ -25,7 +25,6 @@ import org.agrona.BufferUtil;
 import io.synod.annotation.Internal;
 import io.synod.protocol.ConfigException;
 import io.synod.system.BootId;
-import io.synod.system.OperatingSystem;
 import io.synod.system.PortableFiles;
 
 /**
@@ -365,7 +364,7 @@ public final class DiskStorage implements Storage
 
     private static void force(final Path someDirectory) throws IOException
     {
-        if (!OperatingSystem.CURRENT.syncsDirectories())
+        if (!PortableFiles.syncsDirectory(someDirectory))
         {
             return;
         }

@@ -16,12 +16,10 @@ import com.sun.net.httpserver.HttpHandler;
 import io.synod.diagnosis.StatusFormat;
 import io.synod.member.config.LogLevel;
 import io.synod.member.metrics.MemberMetrics;
-import io.synod.member.metrics.Metric;
+import io.synod.process.NodeCore;
 import io.synod.process.NodeProcess;
-import io.synod.protocol.Ballot;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.ConfigException.Prospect;
-import io.synod.protocol.MemberSet;
 import io.synod.spi.MetricVisitor;
 import io.synod.spi.MetricsPage;
 import io.synod.transport.client.AlarmKind;
@@ -35,7 +33,6 @@ public final class MemberPages implements AutoCloseable
 {
     private static final int FORBIDDEN = 403;
     private static final int UNAVAILABLE = 503;
-    private static final String RISK = ": stopping another member now could cost the majority";
     /** A replica thread that is stalled for longer than this has missed heartbeats. */
     private static final long STALLED_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -234,32 +231,13 @@ public final class MemberPages implements AutoCloseable
         }
         if (metrics.alarms().isRaised(AlarmKind.DIRECTORY_GONE))
         {
-            return "the member has lost its data directory" + RISK;
+            return "the member has lost its data directory" + NodeCore.RISK;
         }
         if (running.stalledNs() > STALLED_NS || metrics.alarms().isRaised(AlarmKind.DISK_STALLED))
         {
             return "the member is stalled";
         }
-        if (metrics.get(Metric.LEADER_BALLOT) == Ballot.NONE)
-        {
-            return "no leader is known";
-        }
-        if (metrics.get(Metric.CAUGHT_UP) == 0)
-        {
-            return "the member has not caught up yet" + RISK;
-        }
-        final String unreadiness = running.survey() == null ? "" : running.survey().unreadiness();
-        if (!unreadiness.isEmpty())
-        {
-            return unreadiness + RISK;
-        }
-        if (running.replicaManager() != null && !running.replicaManager().hasCaughtUp())
-        {
-            return "the member's named logs have not caught up yet" + RISK;
-        }
-        final long awaited = metrics.get(Metric.AWAITED_LINKS);
-        return awaited == MemberSet.EMPTY ? running.readinessHold() :
-            "the member has no two-way link to " + StatusFormat.members(awaited) + " yet" + RISK;
+        return running.unreadiness();
     }
 
     @Override

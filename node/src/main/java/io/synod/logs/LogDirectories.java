@@ -20,6 +20,7 @@ import io.synod.journal.DiskStorage;
 import io.synod.journal.SharedDescriptors;
 import io.synod.journal.StorageFault;
 import io.synod.journal.WriteAhead;
+import io.synod.member.config.MemberConfig;
 import io.synod.member.membership.ChecksummedText;
 import io.synod.system.PortableFiles;
 
@@ -50,7 +51,6 @@ public final class LogDirectories
     private static final int LINES = 7;
     private static final String ID = "[1-9][0-9]{0,8}";
     private static final int WRITE_AHEAD_LENGTH = 16 << 20;
-    private static final int MIN_WRITE_AHEAD_LENGTH = 1 << 20;
 
     private final Path root;
     private final Disks disks;
@@ -239,11 +239,12 @@ public final class LogDirectories
      * Opens the write-ahead file that the journals share, and restores their last records from it. Call this before any
      * journal is opened. The file is smaller if the node's journal segments are small.
      */
-    WriteAhead openWriteAhead(final int nodesSegmentLength, final DiskReserves reserves) throws IOException
+    WriteAhead openWriteAhead(final MemberConfig node, final DiskReserves reserves) throws IOException
     {
         final Set<Integer> withJournal =
             allIds().stream().filter(id -> Files.isDirectory(journalOf(id))).collect(Collectors.toSet());
-        final int length = Math.max(MIN_WRITE_AHEAD_LENGTH, Math.min(WRITE_AHEAD_LENGTH, nodesSegmentLength / 4));
+        final int length = Math.max(
+            node.tuning().minWriteAheadLength(), Math.min(WRITE_AHEAD_LENGTH, node.journal().segmentLength() / 4));
         return WriteAhead.open(disks.openSmallJournal(root, new SharedDescriptors(2), null, false), length,
             disks.randomLong(), withJournal,
             id -> disks.openSmallJournal(journalOf(id), new SharedDescriptors(1), reserves, false));

@@ -41,7 +41,7 @@ public record ReplicaJournal(NamedReplica replica, BooleanSupplier hasNodeFailed
     @Override
     public long decidedSlot()
     {
-        return replica.metrics().get(Metric.DECIDED_THROUGH);
+        return replica.member() == null ? 0 : replica.member().decidedThrough();
     }
 
     @Override

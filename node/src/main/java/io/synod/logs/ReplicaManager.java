@@ -126,7 +126,7 @@ public final class ReplicaManager
             directories.finishDeletions();
             threads.reserves = environment.newReserves(
                 root, NamedConfig.journal(node.journal(), node.replica().limits(), LogPlan.CATALOG).segmentLength());
-            threads.writeAhead = directories.openWriteAhead(node.journal().segmentLength(), threads.reserves);
+            threads.writeAhead = directories.openWriteAhead(node, threads.reserves);
             nodesControl().freeSpace = this::freeSpaceForFile;
             final Set<Integer> present = Set.copyOf(directories.allIds());
             context.gate().records().forgetJournals(id -> !present.contains(id));

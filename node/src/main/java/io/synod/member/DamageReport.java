@@ -82,7 +82,13 @@ final class DamageReport
     /** How long {@link #work} need not be called, as in {@link Replica#restNs}. */
     long restNs()
     {
-        return isSnapshotDue ? UPDATE_NS : isRaised ? RETRY_NS : Replica.UNTIL_WOKEN;
+        if (isSnapshotDue || !isRaised)
+        {
+            return isSnapshotDue ? UPDATE_NS : Replica.UNTIL_WOKEN;
+        }
+        // Once all is repaired, only the end of the alarm is left.
+        return member.metrics.get(Metric.UNREPAIRED_DAMAGE) > 0 ? RETRY_NS :
+            Math.max(UPDATE_NS, foundNs + SUSPECT_NS - updatedNs);
     }
 
     private boolean checkJournal(final long nowNs)

@@ -135,7 +135,7 @@ final class DiskReport
         if (!config.isNamed())
         {
             checkFreeSpace(freeBytes, logLength);
-            final OpenFiles.Usage usage = OpenFiles.usage();
+            final OpenFiles.Usage usage = OpenFiles.usage(config.directory());
             metrics.alarms().set(AlarmKind.FEW_DESCRIPTORS, usage.isCritical() ? usage.toString() : null);
         }
         measuredState = state();

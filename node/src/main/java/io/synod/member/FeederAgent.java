@@ -25,6 +25,7 @@ final class FeederAgent implements Agent
     /** This many segments stay mapped, so that subscriptions at different positions rarely remap. */
     private static final int MAPPED_SEGMENTS = 8;
 
+    private final Member member;
     private final EntryReader reader;
     private final FeedTable feeds;
     private final AeronResponseLinks links;
@@ -39,6 +40,7 @@ final class FeederAgent implements Agent
     {
         final JournalReader journal = member.journal.newReader(MAPPED_SEGMENTS);
         reader = member.entries(journal);
+        this.member = member;
         links = member.links;
         metrics = member.metrics;
         disk = new DiskReport(member, journal, hasMachine);
@@ -61,11 +63,11 @@ final class FeederAgent implements Agent
         }
         final long nowNs = clock.nanoTime();
         disk.work(nowNs);
-        final long decided = metrics.get(Metric.DECIDED_THROUGH);
+        final long decided = member.decidedThrough();
         final TimeSearch search = links.searches.poll();
         if (search != null)
         {
-            search.run(reader, metrics.get(Metric.DECIDED_THROUGH));
+            search.run(reader, member.decidedThrough());
             workCount++;
         }
         workCount += snapshots.work(nowNs) + feeds.work(decided, nowNs) + backups.work(decided, nowNs);

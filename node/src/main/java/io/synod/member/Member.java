@@ -3,6 +3,7 @@ package io.synod.member;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
@@ -62,6 +63,7 @@ public final class Member implements AutoCloseable
     final MemberProbe probe;
     final boolean hasMachine;
     private final OpenHandles subscriptions = new OpenHandles();
+    private final AtomicLong decidedThrough = new AtomicLong();
     private final int life;
     private volatile boolean isClosed;
     private volatile LiveOptions options;
@@ -90,7 +92,7 @@ public final class Member implements AutoCloseable
             records.mainJournal();
         this.metrics = metrics;
         this.wiring = wiring;
-        waiters = new DecidedWaiters(() -> metrics.get(Metric.DECIDED_THROUGH));
+        waiters = new DecidedWaiters(this::decidedThrough);
         metrics.links(wiring.streams().peers()::links);
         links = new AeronResponseLinks(wiring, config);
         life = journal.life();
@@ -121,6 +123,18 @@ public final class Member implements AutoCloseable
     public Sleeper syncer()
     {
         return wiring.syncer();
+    }
+
+    /** The last slot that is decided. Any thread may call this, and may then read the journal up to that slot. */
+    public long decidedThrough()
+    {
+        return decidedThrough.getAcquire();
+    }
+
+    /** Called by the replica thread, after all else that it publishes about these slots. */
+    void publishDecided(final long slot)
+    {
+        decidedThrough.setRelease(slot);
     }
 
     JournalEntries entries(final JournalReader reader)
@@ -218,8 +232,8 @@ public final class Member implements AutoCloseable
     /** Applies new options. Any thread may call this; it may block on the disk. */
     public void use(final LiveOptions newOptions)
     {
-        options = newOptions.withRetention(
-            newOptions.retention().fittedTo(hasMachine, journal.segmentLength(), snapshots.diskBytes()));
+        options = probe.options(newOptions.withRetention(
+            newOptions.retention().fittedTo(hasMachine, journal.segmentLength(), snapshots.diskBytes())));
         changed.set(options);
     }
 

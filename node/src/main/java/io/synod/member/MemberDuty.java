@@ -172,7 +172,7 @@ public final class MemberDuty
         if (startup.isFormed())
         {
             state = new ReplicaState(member, startup.members(), senders, mailbox);
-            state.membership.obey(member.control());
+            state.membership.takeOrdersFrom(member.control());
             routeBootstrapFrames(state.membership, state.membership);
             if (standing != null)
             {

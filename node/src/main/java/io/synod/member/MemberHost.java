@@ -17,7 +17,6 @@ import io.synod.backup.RestoreMark;
 import io.synod.feed.EntryReader;
 import io.synod.journal.DiskReserves;
 import io.synod.journal.Durability;
-import io.synod.journal.Incarnation;
 import io.synod.journal.MappedJournal;
 import io.synod.journal.Storage;
 import io.synod.journal.StorageFault;
@@ -37,6 +36,7 @@ import io.synod.member.membership.MembershipFile;
 import io.synod.member.membership.StartupPhase;
 import io.synod.member.metrics.MemberMetrics;
 import io.synod.member.metrics.Metric;
+import io.synod.member.peers.DataVolume;
 import io.synod.member.storage.JournalEntries;
 import io.synod.member.storage.OpenFiles;
 import io.synod.member.storage.SyncerAgent;
@@ -116,7 +116,7 @@ public final class MemberHost
         final Storage storage = config.isNamed() ?
             disks.openSmallJournal(directory, OpenFiles.OF_NAMED_LOGS, reserves, isCatalog) :
             disks.openJournal(directory);
-        return MappedJournal.open(storage, config.journal(), new Incarnation(disks.randomLong(), disks.randomLong()));
+        return MappedJournal.open(storage, config.journal(), disks.newIncarnation(directory));
     }
 
     private ApplierMailbox newMailbox()
@@ -171,8 +171,11 @@ public final class MemberHost
         final boolean autoReplace = config.start().autoReplace() && !isRestored;
         final MembershipFile file = new MembershipFile(config.directory());
         final MembersFile formed = new MembersFile(config.directory());
+        // The leader adds up the waits of a process that is restarted quickly, so each process waits too.
+        final long checkedNs = config.environment().nanoTime() + DataVolume.CHECK_NS;
         final Joining joining = new Joining(id, MemberSet.without(config.members().members(), id), ownDigest, file,
-            to -> admissions.sendApplication(to, address, autoReplace));
+            to -> admissions.sendApplication(
+                to, address, autoReplace && config.environment().nanoTime() - checkedNs >= 0));
         if (joining.isFormed() || config.start().isJoining() && formed.read() == null)
         {
             if (!joining.isFormed() && isRestored)
@@ -245,7 +248,7 @@ public final class MemberHost
     {
         final MemberMetrics metrics = member.metrics;
         final Agent applier = new ApplierAgent(reader, application.machine(), mailbox,
-            member.probe.applicable(() -> metrics.get(Metric.DECIDED_THROUGH)),
+            member.probe.applicable(member::decidedThrough),
             sequence -> metrics.set(Metric.APPLIED_SEQUENCE, sequence), divergences, config.memberId(),
             config.desk().maxInFlight(), SkipList.read(config.directory()), member.snapshots.store,
             config.environment());

@@ -4,11 +4,13 @@ package io.synod.member;
 import java.util.function.LongSupplier;
 
 import io.synod.journal.MappedJournal;
+import io.synod.member.config.LiveOptions;
 import io.synod.member.membership.KnownMembers;
+import io.synod.member.storage.TruncatableJournal;
 import io.synod.port.Journal;
 import io.synod.port.Outbox;
+import io.synod.protocol.Entry;
 import io.synod.replica.Replica;
-import io.synod.retention.RetentionManager;
 import io.synod.retention.TruncatableLog;
 import io.synod.server.ClientService;
 import io.synod.server.MemberServices;
@@ -44,9 +46,21 @@ public interface MemberProbe
         return stored;
     }
 
-    default TruncatableLog truncations(final TruncatableLog log)
+    default TruncatableLog truncations(final MappedJournal journal)
     {
-        return log;
+        return new TruncatableJournal(journal, new Entry());
+    }
+
+    /** Returns the position up to which the replica may treat its records as durable. */
+    default long durablePosition(final MappedJournal journal)
+    {
+        return journal.durablePosition();
+    }
+
+    /** Returns the options that the member uses. The simulator's intervals are beyond what options allow. */
+    default LiveOptions options(final LiveOptions fitted)
+    {
+        return fitted;
     }
 
     /** Returns the last slot that the applier may apply. */
@@ -57,11 +71,7 @@ public interface MemberProbe
 
     /** Called when the replica has replayed its journal, before its first step. */
     default void onReplica(
-        final Replica replica,
-        final ClientService service,
-        final RequestAdapter input,
-        final MemberServices services,
-        final RetentionManager retention)
+        final Replica replica, final ClientService service, final RequestAdapter input, final MemberServices services)
     {
     }
 

@@ -24,9 +24,7 @@ import io.synod.member.metrics.Metric;
 import io.synod.member.peers.FeatureLevel;
 import io.synod.member.storage.MemberSnapshots;
 import io.synod.member.storage.OpenFiles;
-import io.synod.member.storage.TruncatableJournal;
 import io.synod.protocol.Ballot;
-import io.synod.protocol.Entry;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Role;
 import io.synod.quorum.CurrentMembership;
@@ -105,7 +103,7 @@ final class ReplicaState
         membership = new MembershipManager(config, replica, member.wiring.streams().peers(), senders, initial,
             services::hasOlderMember, peerAdapter::versionZeroMembers, snapshots.reports);
         service = new ClientService(replica,
-            config.isNamed() ? config.desk() : OpenFiles.limit(config.desk(), OpenFiles.usage()),
+            config.isNamed() ? config.desk() : OpenFiles.limit(config.desk(), OpenFiles.usage(config.directory())),
             links, links, services);
         service.formation(initial.formation());
         requestAdapter = new RequestAdapter(config.identity(), config.memberId(), links.checked(
@@ -114,7 +112,7 @@ final class ReplicaState
         service.limits(options.clients());
         service.requireReaders(options.readers());
         retention = snapshots.newRetentionManager(
-            options.retention(), replica, probe.truncations(new TruncatableJournal(journal, new Entry())),
+            options.retention(), replica, probe.truncations(journal),
             mailbox == null ? null : mailbox.snapshots(), identity, peers);
         damage = new DamageReport(member, retention, this::wakeReaders);
         retention.expireBy(member.wiring.clock());
@@ -130,7 +128,7 @@ final class ReplicaState
         final ReplicaParts parts = new ReplicaParts(replica, current, service, membership, retention, machine);
         status = new ReplicaStatus(member, parts, () -> peerAdapter.refused() + requestAdapter.refused());
         services.connect(parts, status);
-        probe.onReplica(replica, service, requestAdapter, services, retention);
+        probe.onReplica(replica, service, requestAdapter, services);
     }
 
     private boolean hasLease()
@@ -212,7 +210,7 @@ final class ReplicaState
 
     int onDurable()
     {
-        final long position = journal.durablePosition();
+        final long position = member.probe.durablePosition(journal);
         if (position <= durablePosition)
         {
             return 0;

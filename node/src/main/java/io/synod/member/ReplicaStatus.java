@@ -123,8 +123,8 @@ final class ReplicaStatus
         metrics.set(Metric.HELD_CLIENTS, service.throttledClients());
         metrics.set(Metric.REFUSED_FRAMES, refusedFrames.getAsLong());
         logReport.publish();
-        // Publish this last: threads that see the new value may read the journal up to it.
         metrics.set(Metric.DECIDED_THROUGH, replica.decidedThrough());
+        member.publishDecided(replica.decidedThrough());
     }
 
     void fill(final MemberStatus status)

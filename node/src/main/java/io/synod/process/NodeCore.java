@@ -1,18 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.process;
 
+import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+
+import org.agrona.concurrent.NanoClock;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.applier.DivergenceReports;
 import io.synod.applier.HeapBudget;
+import io.synod.diagnosis.StatusFormat;
+import io.synod.logs.LogSurvey;
 import io.synod.logs.NodeContext;
 import io.synod.logs.ReplicaManager;
+import io.synod.logs.StateRepairs;
 import io.synod.machine.TrialRestore;
 import io.synod.member.MemberHost;
 import io.synod.member.MemberProbe;
@@ -21,9 +30,12 @@ import io.synod.member.clients.NodeStreams;
 import io.synod.member.config.MemberConfig;
 import io.synod.member.membership.MemberControl;
 import io.synod.member.metrics.MemberMetrics;
+import io.synod.member.metrics.Metric;
 import io.synod.member.peers.DataVolume;
 import io.synod.member.peers.PeerGate;
 import io.synod.member.storage.SnapshotThreads;
+import io.synod.protocol.Ballot;
+import io.synod.protocol.MemberSet;
 import io.synod.server.LogScope;
 import io.synod.transport.aeron.PeerLinks;
 import io.synod.transport.aeron.Sleeper;
@@ -34,6 +46,9 @@ import io.synod.transport.aeron.Sleeper;
  */
 public final class NodeCore
 {
+    /** The end of a message that says why a node is not ready. */
+    public static final String RISK = ": stopping another member now could cost the majority";
+
     /**
      * What the process, or the simulator, gives to the node.
      *
@@ -64,6 +79,10 @@ public final class NodeCore
     private final ReplicaManager manager;
     private final DutyCycle cycle;
     private final GateWatch gateWatch;
+    private final NanoClock clock;
+    private final Supplier<String> snapshotStall;
+    private final StateRepairs repairs;
+    private volatile LogSurvey survey;
 
     /** The state machine may be null, and so may its spare instance for a {@link TrialRestore}. */
     public NodeCore(
@@ -96,6 +115,9 @@ public final class NodeCore
         manager = hasNamedLogs ? new ReplicaManager(context, main.member(), services.replica()) : null;
         cycle = new DutyCycle(services.transport(), config.environment(), wiring, main.duty(),
             hasNamedLogs ? manager.router() : null, "synod-replica-" + config.memberId());
+        clock = config.environment();
+        snapshotStall = main.member()::snapshotStall;
+        repairs = hasNamedLogs ? new StateRepairs(manager) : null;
         gateWatch = new GateWatch(gate, services.metrics().alarms(), services.recorder(), config.environment());
     }
 
@@ -116,10 +138,66 @@ public final class NodeCore
         return cycle;
     }
 
-    /** Keeps the file {@code node} and its alarm current. Call this many times a second, off the replica thread. */
+    /** Starts the periodic summary of the named logs. {@link #tick} calls {@code catalog} with the current time. */
+    public void startSurvey(final LongFunction<LogSurvey.CatalogView> catalog, final BiConsumer<Level, String> logger)
+    {
+        survey = new LogSurvey(manager, catalog, logger);
+    }
+
+    /** The summary of the named logs; null without named logs, and before {@link #startSurvey}. */
+    public LogSurvey survey()
+    {
+        return survey;
+    }
+
+    /**
+     * Saves the file {@code node} when it is due, and watches the state machines and the named logs. Call this many
+     * times a second, on one thread that is not the replica thread.
+     */
     public void tick()
     {
         gateWatch.run();
+        if (main.machineReport() != null)
+        {
+            main.machineReport().checkState();
+            main.member().wiring().writers().check(clock.nanoTime());
+            main.machineReport().checkCall(clock.nanoTime(), snapshotStall);
+        }
+        if (manager != null)
+        {
+            manager.threads().check();
+            repairs.run();
+        }
+        if (survey != null)
+        {
+            survey.run();
+        }
+    }
+
+    /** Returns why the node's logs are not ready for another node to stop; null if they are. Thread-safe. */
+    public String unreadiness()
+    {
+        final MemberMetrics metrics = main.member().metrics();
+        if (metrics.get(Metric.LEADER_BALLOT) == Ballot.NONE)
+        {
+            return "no leader is known";
+        }
+        if (metrics.get(Metric.CAUGHT_UP) == 0)
+        {
+            return "the member has not caught up yet" + RISK;
+        }
+        final String ofCatalog = survey == null ? "" : survey.unreadiness();
+        if (!ofCatalog.isEmpty())
+        {
+            return ofCatalog + RISK;
+        }
+        if (manager != null && !manager.hasCaughtUp())
+        {
+            return "the member's named logs have not caught up yet" + RISK;
+        }
+        final long awaited = metrics.get(Metric.AWAITED_LINKS);
+        return awaited == MemberSet.EMPTY ? null :
+            "the member has no two-way link to " + StatusFormat.members(awaited) + " yet" + RISK;
     }
 
     /** Asks all logs to hand over leadership. Each latch opens when its log has done so, or has given up. */

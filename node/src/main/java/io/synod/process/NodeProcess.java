@@ -14,7 +14,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
-import java.util.function.Supplier;
 
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
@@ -40,7 +39,6 @@ import io.synod.journal.MappedJournal;
 import io.synod.logs.LogSurvey;
 import io.synod.logs.NamedReplica;
 import io.synod.logs.ReplicaManager;
-import io.synod.logs.StateRepairs;
 import io.synod.machine.TrialRestore;
 import io.synod.member.MachineReport;
 import io.synod.member.Member;
@@ -112,7 +110,6 @@ public final class NodeProcess implements AutoCloseable
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     /** Why the files could not be closed cleanly; null if they could. */
     private volatile Throwable closingFault;
-    private volatile LogSurvey survey;
     private volatile String readinessHold;
 
     private NodeProcess(
@@ -181,10 +178,6 @@ public final class NodeProcess implements AutoCloseable
         final MemberHost main = core.main();
         if (mailbox != null)
         {
-            observer.onTick(machineReport::checkState);
-            final Supplier<String> snapshotStall = member::snapshotStall;
-            observer.onTick(() -> member.wiring().writers().check(System.nanoTime()));
-            observer.onTick(() -> machineReport.checkCall(System.nanoTime(), snapshotStall));
             final IdleStrategy idle = config.idleStrategies().get();
             addRunner(main.newApplier(main.newReader(), config.divergences()),
                 idle instanceof BusySpinIdleStrategy ? idle : WokenIdleStrategy.of(idle, mailbox.applier()));
@@ -333,8 +326,6 @@ public final class NodeProcess implements AutoCloseable
         if (manager != null)
         {
             manager.threads().appliers().start(this::idleUntilWoken, () -> faults.fault() != null);
-            observer.onTick(manager.threads()::check);
-            observer.onTick(new StateRepairs(manager));
         }
         observer.start();
         scan.start();
@@ -367,10 +358,11 @@ public final class NodeProcess implements AutoCloseable
         readinessHold = reason;
     }
 
-    /** Null unless readiness is held. */
-    public String readinessHold()
+    /** Returns why the logs are not ready, or else the reason of {@link #holdReadiness}; null if there is neither. */
+    public String unreadiness()
     {
-        return readinessHold;
+        final String ofLogs = core.unreadiness();
+        return ofLogs == null ? readinessHold : ofLogs;
     }
 
     public TransportDriver driver()
@@ -412,14 +404,13 @@ public final class NodeProcess implements AutoCloseable
      */
     public void startSurvey(final LongFunction<LogSurvey.CatalogView> catalog)
     {
-        survey = new LogSurvey(manager, catalog, log::write);
-        observer.onTick(survey);
+        core.startSurvey(catalog, log::write);
     }
 
     /** The summary of the named logs; null without named logs, and before {@link #startSurvey}. */
     public LogSurvey survey()
     {
-        return survey;
+        return core.survey();
     }
 
     /** Runs an action on a daemon thread fifty times a second. The action must not block. */

@@ -14,10 +14,10 @@ import io.synod.StateLimit;
  */
 record WatchedLimit(StateLimit limit, Consumer<ByteBuffer> refusals) implements StateLimit
 {
+    /** The heap is not simulated, and the reference instances belong to no member. */
     @Override
     public void onStart(final int memberId, final long heapBytes)
     {
-        limit.onStart(memberId, heapBytes);
     }
 
     @Override

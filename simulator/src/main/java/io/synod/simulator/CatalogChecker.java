@@ -32,6 +32,8 @@ final class CatalogChecker
     private final Map<Integer, DecidedState> logs = new TreeMap<>();
     /** The newest state of the catalog that any node has had. */
     final Map<Integer, CatalogEntry> entries = new TreeMap<>();
+    /** The last entry of each log, including dropped ones. */
+    final Map<Integer, CatalogEntry> everListed = new HashMap<>();
     Zones zones = Zones.NONE;
     private final Set<Integer> dropped = new HashSet<>();
     private final Set<Integer> droppable = new HashSet<>();
@@ -95,10 +97,10 @@ final class CatalogChecker
         return stateOf(id).firstEpoch;
     }
 
-    void onSetAside(final int id, final int node, final CatalogReplica replica, final boolean hasLeader)
+    void onSetAside(final int id, final int node, final boolean isDamaged, final int epoch, final boolean hasLeader)
     {
         final CatalogEntry entry = entries.get(id);
-        if (replica.isDamaged())
+        if (isDamaged)
         {
             final boolean isMember = entry != null && MemberSet.contains(entry.actual().members(), node);
             Violation.check(!isMember || hasLeader, "C6",
@@ -110,7 +112,7 @@ final class CatalogChecker
         else
         {
             Violation.check(entry == null ||
-                (firstEpoch(id) > 0 && replica.membership().epoch() < entry.actual().epoch()),
+                (firstEpoch(id) > 0 && epoch < entry.actual().epoch()),
                 "C9", "log {} has not been continued yet, but its replica on node {} was retired", id, node);
         }
     }
@@ -165,6 +167,7 @@ final class CatalogChecker
         for (final CatalogEntry entry : catalog.entries())
         {
             entries.put(entry.id(), entry);
+            everListed.put(entry.id(), entry);
             final int wanted = MemberSet.size(entry.wanted().voters());
             stateOf(entry.id()).fewestWanted = Math.min(stateOf(entry.id()).fewestWanted, wanted == 0 ? 64 : wanted);
         }

@@ -1,66 +1,53 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import java.nio.file.Files;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
-import java.util.NavigableMap;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 
-import io.synod.LogInfo;
+import io.synod.ReplicatedStateMachine;
 import io.synod.catalog.Catalog;
-import io.synod.catalog.CatalogAgent;
-import io.synod.catalog.CatalogEntry;
 import io.synod.catalog.CatalogMachine;
 import io.synod.catalog.Replicas;
+import io.synod.catalog.Salvage;
 import io.synod.catalog.Site;
+import io.synod.logs.NamedReplica;
+import io.synod.logs.agent.CatalogProbe;
+import io.synod.logs.agent.NodeCatalog;
+import io.synod.member.config.StartRules;
+import io.synod.member.membership.KnownMembers;
 import io.synod.protocol.MemberSet;
-import io.synod.simulator.check.Violation;
-import io.synod.transport.client.MemberOrder;
 
 /**
- * One node in the {@link WholeNodes} simulation. It keeps the directories of its replicas, and runs the production
- * {@link CatalogAgent}, which opens and deletes replicas as the catalog requires.
+ * One node of {@link WholeNodes}. It runs the production {@link NodeCatalog}, and has the faults of its directories.
  */
-final class CatalogNode implements Replicas
+final class CatalogNode implements CatalogProbe
 {
-    private static final long TICK_NS = 20_000_000L;
-    private static final long DISK_NS = 5_000_000L;
-
     final int id;
-    /** The replicas' directories by log id, including the main log's. Empty if the node is not in use. */
-    final NavigableMap<Integer, CatalogReplica> directories = new TreeMap<>();
-    final CatalogSalvage salvage;
-
+    final SimNode node;
+    final WholeNodes whole;
+    /** By log id, the cluster of the replica from which this node was last told to recover that log. */
+    final Map<Integer, SimCluster> survivors = new HashMap<>();
     /** The node's zone and priority; null if it reports none. */
     Site site;
-
-    private final WholeNodes whole;
-    private final SimNode node;
-    private final Set<Integer> busy = new TreeSet<>();
     /** Null while the node is down. */
-    private CatalogAgent agent;
-    private NodeReadiness readiness;
+    NodeCatalog catalog;
+    private CheckedReplicas replicas;
     private LogClient client;
-    private CatalogMachine machine;
-    /** The ids of the logs that existed when the node last started. The node must not bootstrap any of them again. */
-    private List<Integer> formedAtStart = List.of();
-    private boolean isInUse;
-    private boolean isCatalogChanged;
-    private long agentStallNs;
     private long applierStallNs;
     private long applyLimit;
-    private int crashes;
-    private long dueNs;
+    private long seenRevision;
 
     CatalogNode(final WholeNodes whole, final SimNode node)
     {
         this.whole = whole;
         this.node = node;
         id = node.memberId;
-        salvage = new CatalogSalvage(whole, this);
-        node.shutDown();
         node.catalogNode = this;
     }
 
@@ -70,112 +57,110 @@ final class CatalogNode implements Replicas
      */
     void install(final long founders)
     {
-        if (founders == MemberSet.EMPTY || MemberSet.contains(founders, id))
+        install(founders, new StartRules(founders == MemberSet.EMPTY, false, false, 0));
+    }
+
+    void install(final long founders, final StartRules rules)
+    {
+        final boolean isJoining = rules.isJoining();
+        if (isJoining || MemberSet.contains(founders, id))
         {
-            isInUse = true;
-            directories.put(WholeNodes.MAIN_LOG, new CatalogReplica(whole, id, WholeNodes.MAIN_LOG));
-            directories.get(WholeNodes.MAIN_LOG).open(null, founders);
+            node.configuredMembers = isJoining ? node.options.membership().members() : founders;
+            node.startRules = rules;
+            node.disks.at(node.disks.directory.resolve("journal"));
             // Delay the agent at random, as if named logs were enabled on each node at a different time.
-            stall(true, founders == MemberSet.EMPTY ? 0 : whole.random.exponential(WholeNodes.SECOND_NS / 5));
+            stall(true, isJoining ? 0 : whole.random.exponential(WholeNodes.SECOND_NS / 5));
             node.start();
         }
     }
 
     void erase()
     {
-        isInUse = false;
         node.shutDown();
-        directories.values().forEach(CatalogReplica::delete);
-        directories.clear();
-        salvage.erase();
-        node.disk.erase();
+        node.disks.delete(WholeNodes.MAIN_LOG);
     }
 
     void lose(final Collection<Integer> logIds)
     {
         node.shutDown();
-        logIds.forEach(logId -> directories.remove(logId).delete());
+        logIds.forEach(node.disks::delete);
         node.start();
     }
 
+    /** Damages replicas so that they cannot start. A recovery can still read half of them. */
     void damage(final Collection<Integer> logIds)
     {
-        logIds.forEach(logId -> directories.get(logId).damage(whole.random.chance(0.5)));
         node.shutDown();
+        for (final int logId : logIds)
+        {
+            final SimDisk disk = node.disks.at(node.disks.directoryOf(logId).resolve("journal"));
+            disk.isLost = true;
+            NodeDisks.io(() -> Files.writeString(node.disks.directoryOf(logId).resolve("membership"), "damaged"));
+            if (whole.random.chance(0.5) && disk.storage.exists("identity"))
+            {
+                disk.storage.flip("identity", whole.random.between(0, 31), 1);
+            }
+        }
         node.start();
     }
 
     void mend()
     {
-        agentStallNs = 0;
-        applierStallNs = 0;
-        if (isInUse)
-        {
-            node.mend();
-            node.members().forEach(SimMember::mend);
-        }
+        node.disks.loopsStalledUntilNs = 0;
+        node.mend();
+        node.members().forEach(SimMember::mend);
     }
 
     /** Stalls the agent if {@code isAgent} is set, and otherwise the catalog's state machine. */
     void stall(final boolean isAgent, final long durationNs)
     {
-        agentStallNs = isAgent ? whole.events.nowNs() + durationNs : agentStallNs;
-        applierStallNs = isAgent ? applierStallNs : whole.events.nowNs() + durationNs;
+        if (isAgent)
+        {
+            node.disks.loopsStalledUntilNs = whole.events.nowNs() + durationNs;
+        }
+        else
+        {
+            applierStallNs = whole.events.nowNs() + durationNs;
+        }
     }
 
     boolean isRunning()
     {
-        return agent != null;
+        return catalog != null;
     }
 
     /** Returns why the node's readiness probe fails; empty if it succeeds. */
     String unreadiness()
     {
-        return isRunning() ? readiness.look(agent.catalog(), node.clock.localNs()) : "the node is down";
+        return isRunning() ? Objects.requireNonNullElse(node.running.core.unreadiness(), "") : "the node is down";
     }
 
-    /** The nodes to which this node sends pulses (heartbeats that cover all logs). */
-    long peers()
-    {
-        return directories.get(WholeNodes.MAIN_LOG).membership().members();
-    }
-
-    /** Called each time the node starts, before its members do. */
     void onStart()
     {
-        formedAtStart = whole.logs().stream().map(LogInfo::id).toList();
         client = new LogClient(whole, Catalog.ID, id, node);
-        agent = new CatalogAgent(
-            id, this, salvage, new FaultyCatalogLink(whole, client, true), this::wake, node.clock.localNs());
-        readiness = new NodeReadiness(whole, this);
-        dueNs = 0;
-        node.after(0, this::tick);
+        // Only imports and the upkeep of limited state machines would use the node's own client of named logs.
+        final NodeCatalog starting = new NodeCatalog(id, new Site("", 0), node.running.manager(), null,
+            new FaultyCatalogLink(whole, client, true), List.of(CatalogUser.KIND), this);
+        starting.start();
+        node.running.core.startSurvey(starting::view, (level, line) -> {});
+        catalog = starting;
     }
 
     void onCrash()
     {
-        crashes++;
-        agent = null;
-        busy.clear();
-        directories.values().forEach(CatalogReplica::onCrash);
+        catalog = null;
+        applyLimit = 0;
         if (client != null)
         {
             client.crash();
         }
     }
 
-    private void wake()
+    /** Called when the replica in a new directory has founded or joined its log. */
+    SimMember onAdmitted(final int logId, final SimDisk disk, final KnownMembers initial)
     {
-        dueNs = 0;
-        isCatalogChanged = true;
-    }
-
-    CatalogMachine newCatalog()
-    {
-        applyLimit = 0;
-        readiness.onCatalogOpened();
-        machine = agent.newMachine(kind -> false);
-        return machine;
+        return whole.clusterOf(logId, initial, disk, survivors.get(logId))
+            .admit(new MemberOrigin(id, disk.incarnation, initial.description(), initial.fromSlot(), null), disk);
     }
 
     /** The last slot that the catalog's state machine may apply now. */
@@ -184,140 +169,78 @@ final class CatalogNode implements Replicas
         return whole.isHealed ? Long.MAX_VALUE : applyLimit;
     }
 
-    void afterStep(final int logId)
+    void afterStep(final SimMember member)
     {
-        directories.get(logId).afterStep();
-        if (logId == Catalog.ID && isCatalogChanged)
+        whole.checker.onMembership(member.logId, member.cluster, member.replica().view().currentMembership());
+    }
+
+    void afterRound()
+    {
+        final SimMember own = isRunning() && catalog.catalog().revision() != seenRevision ? running(Catalog.ID) : null;
+        if (own != null)
         {
-            isCatalogChanged = false;
-            whole.checker.onApplied(agent.catalog(), machine.digest());
+            seenRevision = catalog.catalog().revision();
+            whole.checker.onApplied(catalog.catalog(), ((CatalogMachine)own.parts.host.machine()).digest());
         }
+    }
+
+    void tick()
+    {
+        final SimMember own = running(Catalog.ID);
+        if (own == null)
+        {
+            applyLimit = 0;
+        }
+        else if (!own.hasAppliedAll() && (whole.isHealed || whole.events.nowNs() >= applierStallNs))
+        {
+            // Apply only a few entries at a time, so that the agent sees the intermediate states of a replay.
+            applyLimit = own.appliedThrough() + whole.random.pick(1, 3, 100);
+            own.parts.host.mailbox().applier().wake();
+        }
+    }
+
+    /** Returns the member of a log that runs on this node; null if none does. */
+    SimMember running(final int logId)
+    {
+        for (final SimMember member : node.members())
+        {
+            if (member.logId == logId)
+            {
+                return member;
+            }
+        }
+        return null;
+    }
+
+    /** The ids of the named logs that have a directory here. */
+    List<Integer> ids()
+    {
+        return node.disks.ids();
     }
 
     boolean mayRemove(final int nodeId)
     {
-        return agent.mayRemove(nodeId);
-    }
-
-    private void tick()
-    {
-        node.after(whole.random.between(TICK_NS / 2, TICK_NS), this::tick);
-        final int crashesBefore = crashes;
-        for (final CatalogReplica directory : directories.values())
-        {
-            directory.seek();
-            if (crashes != crashesBefore)
-            {
-                return;
-            }
-        }
-        final long nowNs = whole.events.nowNs();
-        final CatalogReplica own = directories.get(Catalog.ID);
-        if (nowNs >= applierStallNs && own != null && own.isRunning())
-        {
-            // Apply only a few entries at a time, so that the agent sees the intermediate states of a replay.
-            applyLimit = own.appliedThrough() + whole.random.pick(1, 3, 100);
-        }
-        if (nowNs >= dueNs && nowNs >= agentStallNs)
-        {
-            dueNs = nowNs + agent.work(node.clock.localNs());
-        }
+        return node.running.core.main().member().control().mayRemove(nodeId);
     }
 
     @Override
-    public Local nodes()
+    public Replicas replicas(final Replicas local)
     {
-        return directories.get(WholeNodes.MAIN_LOG).local();
+        replicas = new CheckedReplicas(this, local, (Salvage)local);
+        return replicas;
     }
 
     @Override
-    public Site site()
+    public Salvage salvage(final Salvage local)
     {
-        return site;
+        return replicas;
     }
 
     @Override
-    public Collection<Integer> ids()
+    public Function<NamedReplica, ReplicatedStateMachine> machines(
+        final Function<NamedReplica, ReplicatedStateMachine> registered)
     {
-        return List.copyOf(directories.tailMap(Catalog.ID).keySet());
-    }
-
-    @Override
-    public Local replica(final int logId)
-    {
-        if (busy.contains(logId))
-        {
-            return Local.BUSY;
-        }
-        return directories.containsKey(logId) ? directories.get(logId).local() : null;
-    }
-
-    @Override
-    public void confirm(final int logId)
-    {
-        final int epoch = directories.get(logId).local().membership().epoch();
-        final int firstEpoch = whole.checker.firstEpoch(logId);
-        final boolean isKnown = agent.catalog().entry(logId).actual().epoch() >= firstEpoch;
-        Violation.check(epoch == 0 || epoch >= firstEpoch || !isKnown, "C8",
-            "node {} lets its replica of log {} accept commands, although a recovery has replaced it", id, logId);
-    }
-
-    @Override
-    public void found(final CatalogEntry entry, final long founders)
-    {
-        Violation.check(!formedAtStart.contains(entry.id()), "C1",
-            "log {} was already in use, but node {} created it as a founder", entry.id(), id);
-        open(entry, founders);
-    }
-
-    private void open(final CatalogEntry entry, final long founders)
-    {
-        onDisk(entry.id(), () ->
-        {
-            directories.computeIfAbsent(entry.id(), logId -> new CatalogReplica(whole, id, logId))
-                .open(entry, founders);
-            whole.operator.onOpened(this);
-        });
-    }
-
-    @Override
-    public void join(final CatalogEntry entry)
-    {
-        open(entry, MemberSet.EMPTY);
-    }
-
-    @Override
-    public void delete(final int logId)
-    {
-        onDisk(logId, () ->
-        {
-            final CatalogReplica deleted = directories.remove(logId);
-            whole.checker.onDeleted(logId, id, deleted.digest);
-            deleted.delete();
-        });
-    }
-
-    void onDisk(final int logId, final Runnable change)
-    {
-        busy.add(logId);
-        node.after(whole.random.exponential(DISK_NS), () ->
-        {
-            change.run();
-            busy.remove(logId);
-            dueNs = 0;
-        });
-    }
-
-    @Override
-    public void change(final int logId, final int epoch, final MemberOrder order)
-    {
-        whole.checker.onOrder(logId, epoch);
-        node.after(whole.random.exponential(DISK_NS), () ->
-        {
-            if (directories.containsKey(logId))
-            {
-                directories.get(logId).change(epoch, order);
-            }
-        });
+        return replica -> replica.plan().options().machine().equals(Optional.of(CatalogUser.KIND.name())) ?
+            registered.apply(replica) : node.running.newMachine(whole.sourceOf(replica.plan().id()), replica);
     }
 }

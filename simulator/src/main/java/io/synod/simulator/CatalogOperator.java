@@ -142,7 +142,7 @@ final class CatalogOperator
         final int id = whole.random.pick(logs).id();
         for (final CatalogNode node : whole.machines)
         {
-            if (node.isRunning() && node.directories.containsKey(id) && whole.random.chance(0.6))
+            if (node.isRunning() && node.ids().contains(id) && whole.random.chance(0.6))
             {
                 if (whole.random.chance(0.4))
                 {
@@ -156,7 +156,7 @@ final class CatalogOperator
         }
     }
 
-    private void onLoss(final CatalogNode node)
+    void onLoss(final CatalogNode node)
     {
         hasLostDisks = true;
         failedNs = whole.events.nowNs();
@@ -169,7 +169,7 @@ final class CatalogOperator
      * Whether the node's disk may be lost now. The main log and the catalog must always survive. Other logs must
      * survive too, unless this run is allowed to lose logs.
      */
-    private boolean mayLoseDisk(final CatalogNode node)
+    boolean mayLoseDisk(final CatalogNode node)
     {
         final CatalogEntry catalog = whole.checker.entries.get(Catalog.ID);
         final long voters = whole.membership().voters();
@@ -193,10 +193,10 @@ final class CatalogOperator
         long intact = MemberSet.EMPTY;
         for (final CatalogNode node : whole.machines)
         {
-            final CatalogReplica replica = node.directories.get(id);
-            if (replica != null && membership != null && membership.isVoter(node.id) &&
-                membership.digest(node.id) == replica.digest &&
-                replica.membership().epoch() == membership.epoch() && !replica.hasFailed())
+            final SimDisk disk = node.node.disks.find(id);
+            if (disk != null && disk.member != null && !disk.isLost && membership != null &&
+                membership.isVoter(node.id) && membership.digest(node.id) == disk.digest() &&
+                disk.member.storedEpoch() == membership.epoch())
             {
                 intact = MemberSet.with(intact, node.id);
             }
@@ -217,7 +217,7 @@ final class CatalogOperator
 
     private void promote(final CatalogNode node)
     {
-        final long digest = node.directories.get(WholeNodes.MAIN_LOG).digest;
+        final long digest = node.node.disks.find(WholeNodes.MAIN_LOG).digest();
         final boolean isAdmitted = whole.log(WholeNodes.MAIN_LOG).chosen.names(node.id, digest);
         if (isAdmitted && whole.membership().isVoter(node.id))
         {
@@ -284,13 +284,14 @@ final class CatalogOperator
 
     private Optional<CatalogNode> leader()
     {
-        return whole.log(WholeNodes.MAIN_LOG).leader().map(member -> whole.machines.get(member.memberId))
-            .filter(node -> node.nodes().membership().epoch() == whole.membership().epoch());
+        return whole.log(WholeNodes.MAIN_LOG).leader()
+            .filter(member -> member.storedEpoch() == whole.membership().epoch())
+            .map(member -> whole.machines.get(member.memberId));
     }
 
     private void order(final CatalogNode leader, final MemberChange change, final int nodeId)
     {
-        leader.directories.get(WholeNodes.MAIN_LOG)
+        leader.node.running.core.main().member().control()
             .change(whole.membership().epoch(), new MemberOrder(change, nodeId));
     }
 }

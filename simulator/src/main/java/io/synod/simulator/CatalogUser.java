@@ -6,6 +6,9 @@ import java.util.function.Consumer;
 
 import io.synod.LogOptions;
 import io.synod.LogSurvivors;
+import io.synod.MachineContext;
+import io.synod.MachineKind;
+import io.synod.ReplicatedStateMachine;
 import io.synod.SynodException;
 import io.synod.catalog.Catalog;
 import io.synod.catalog.CatalogClient;
@@ -16,12 +19,16 @@ import io.synod.simulator.check.Violation;
 /** An application in a {@link CatalogRun} that repeatedly creates a log, appends to it, and drops it. */
 final class CatalogUser
 {
+    /** Logs of this kind get their state machine as on a real node. */
+    static final MachineKind KIND = new Idle();
+
     private static final long PAUSE_NS = 500_000_000L;
 
     final String name;
     private final WholeNodes whole;
     private final CatalogClient catalog;
     private final double dropChance;
+    private final int minReplicas;
 
     /** The log's id; 0 while the log does not exist. */
     private int id;
@@ -33,6 +40,12 @@ final class CatalogUser
 
     CatalogUser(final WholeNodes whole, final String name)
     {
+        this(whole, name, 1);
+    }
+
+    CatalogUser(final WholeNodes whole, final String name, final int minReplicas)
+    {
+        this.minReplicas = minReplicas;
         this.whole = whole;
         this.name = name;
         catalog =
@@ -63,8 +76,10 @@ final class CatalogUser
     {
         if (id == 0)
         {
-            final LogOptions options = LogOptions.defaults().withReplicas(whole.random.pick(1, 1, 2, 3, 3, 3, 5));
-            await(catalog.create(name, options, false), entry ->
+            final LogOptions options =
+                LogOptions.defaults().withReplicas(Math.max(minReplicas, whole.random.pick(1, 1, 2, 3, 3, 3, 5)));
+            final boolean hasKind = whole.random.chance(0.5);
+            await(catalog.create(name, hasKind ? options.withMachine(KIND.name()) : options, false), entry ->
             {
                 Violation.check(entry.actual().epoch() > 0, "C1",
                     "a client was given log {} before that log was formed", entry.id());
@@ -212,5 +227,20 @@ final class CatalogUser
                 isServed = whole.isHealed;
             }
         }));
+    }
+
+    private static final class Idle implements MachineKind
+    {
+        @Override
+        public String name()
+        {
+            return "idle";
+        }
+
+        @Override
+        public ReplicatedStateMachine create(final MachineContext context)
+        {
+            return (command, reply) -> {};
+        }
     }
 }

@@ -62,10 +62,11 @@ public record ClientOptions(
             1, pauseNs, window, subscribers, sessionTimeoutNs, 1024, maxPartLength, streamLength, spoilt, faults);
     }
 
-    ClientOptions withWindow(final int requests)
+    ClientOptions withWindow(final int requests, final boolean areMany)
     {
-        return new ClientOptions(appenders, pauseNs, requests, subscribers, sessionTimeoutNs, maxConnections,
-            maxPartLength, streamLength, spoilt, faults);
+        return new ClientOptions(
+            areMany ? 3 : appenders, areMany ? pauseNs / 3 : pauseNs, requests, subscribers, sessionTimeoutNs,
+            areMany ? 64 : maxConnections, maxPartLength, streamLength, spoilt, faults);
     }
 
     ClientOptions none()

@@ -57,7 +57,7 @@ public final class ClocksRun
         count = voters + (random.chance(0.2) ? 1 : 0);
         allMembers = MemberSet.ofFirst(count);
         options = options(SimOptions.draw(seed), voters);
-        nodes = new SimNodes(options, new EventQueue(), false);
+        nodes = new SimNodes(options, new EventQueue());
         clocks = new WrongClocks(nodes, random, isStormy ? STORMY_BOUND_NS : BOUND_NS);
         nodes.clocks = clocks;
         if (random.chance(0.5))
@@ -65,9 +65,9 @@ public final class ClocksRun
             chooseWrong();
         }
         final ClientOptions client = options.clients().oneAppender();
-        nodes.addLog(0, options.forLog(0, client), null, null, null);
-        nodes.addLog(1, options.forLog(1, client), null, null, null).clients.areRare = true;
-        nodes.addLog(2, options(options, 1).forLog(2, isStormy ? client.none() : client), null, null, null);
+        nodes.addLog(0, options.forLog(0, client), null, null);
+        nodes.addLog(1, options.forLog(1, client), null, null).clients.areRare = true;
+        nodes.addLog(2, options(options, 1).forLog(2, isStormy ? client.none() : client), null, null);
         if (isStormy)
         {
             nodes.logs.get(2).clients.finish();
@@ -75,6 +75,7 @@ public final class ClocksRun
         final RetentionSteps.Limits limits =
             new RetentionSteps.Limits(RetentionConfig.ALL, AGE_NS, RetentionConfig.ALL);
         nodes.logs.forEach(log -> log.members.forEach(member -> member.snapshots.alter(limits)));
+        nodes.all.forEach(SimNode::start);
     }
 
     private SimOptions options(final SimOptions drawn, final int voters)
@@ -114,7 +115,6 @@ public final class ClocksRun
             injectFaults(ERA_NS);
         }
         nodes.network.calm(allMembers);
-        nodes.logs.forEach(log -> log.network.calm(allMembers));
         if (isStormy)
         {
             restartBareMajority();
@@ -204,11 +204,12 @@ public final class ClocksRun
         nodes.events.runFor(SETTLE_NS);
         for (final SimCluster log : nodes.logs.subList(0, 2))
         {
-            final long limitNs = nodes.events.nowNs() + ERA_NS;
+            // A member that copies older commands waits ten leader timeouts for an absent peer, twice at most.
+            final long limitNs = nodes.events.nowNs() + ERA_NS + 20 * options.timing().leaderTimeoutNs();
             while (log.leader().isEmpty())
             {
                 Violation.check(nodes.events.nowNs() < limitNs, "T3",
-                    "log {} has a majority, but elected no leader in time", log.logId);
+                    "log {} has a majority, but elected no leader in time; " + log.describe(running), log.logId);
                 nodes.events.runFor(SECOND_NS / 10);
             }
         }
@@ -218,7 +219,7 @@ public final class ClocksRun
     {
         for (final SimNode node : nodes.all)
         {
-            final long skewNs = clocks.clockOf(node.memberId).skewNs();
+            final long skewNs = node.running.storage.clock().skewNs();
             Violation.check(Math.abs(skewNs - clocks.wrongByNs(node.memberId)) <= BOUND_NS, "T4",
                 "node {} estimates its clock's error as {} ns, but it is {} ns", node.memberId, skewNs,
                 clocks.wrongByNs(node.memberId));
@@ -228,7 +229,7 @@ public final class ClocksRun
     private static void checkExpired(final SimMember member)
     {
         final Replica replica = member.replica();
-        final SimJournal journal = member.snapshots.journal();
+        final SimJournal journal = member.disk.journal();
         final Entry entry = new Entry();
         final long unneeded = replica.snapshots().unneededThrough(replica.decidedThrough());
         for (long slot = journal.firstSlotKept(); slot <= unneeded; slot++)

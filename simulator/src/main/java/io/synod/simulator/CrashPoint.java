@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-/** Counts a member's journal, disk and network calls, and crashes the member at a chosen one. */
+/** Counts a node's journal, disk and network calls, and crashes the node at a chosen one. */
 final class CrashPoint
 {
     private static final int NEVER = Integer.MAX_VALUE;
@@ -19,11 +19,16 @@ final class CrashPoint
         callsLeft = NEVER;
     }
 
+    /** Whether the node is dead. Its code may have caught the exception, so all later calls fail too. */
+    boolean isReached()
+    {
+        return callsLeft <= 0;
+    }
+
     void onCall()
     {
         if (callsLeft != NEVER && --callsLeft <= 0)
         {
-            disarm();
             throw new CrashNow();
         }
     }

@@ -128,13 +128,17 @@ final class Decay
         {
             members.stream().filter(SimMember::isAlive).forEach(Decay::readAll);
         }
-        members.forEach(Decay::scan);
-        // Each turn of the work loop examines one report. A real member takes the next turn at once.
-        for (long i = 0; i < strikes; i++)
+        // A record that a new leader's stream has not put in place yet belongs to no slot, until the next scan.
+        for (int pass = 0; pass < 2; pass++)
         {
-            members.forEach(member -> member.input(() -> {}));
+            members.forEach(Decay::scan);
+            // Each turn of the work loop examines one report. A real member takes the next turn at once.
+            for (long i = 0; i < strikes; i++)
+            {
+                members.forEach(member -> member.input(() -> {}));
+            }
+            cluster.events.runFor(timeoutNs);
         }
-        cluster.events.runFor(timeoutNs);
         // Wait without reading, because a read would report damage that the scan has missed.
         while (cluster.events.nowNs() < limitNs && members.stream().anyMatch(this::isRepairing))
         {

@@ -15,10 +15,10 @@ record FaultInjector(SimCluster cluster)
         switch (fault.kind())
         {
             case CRASH -> member.crash(fault.amount());
-            case CRASH_INSIDE -> member.crashPoint.arm(fault.other());
+            case CRASH_INSIDE -> member.node.crashPoint.arm(fault.other());
             case CRASH_ALL -> cluster.members.forEach(each -> each.crash(fault.amount()));
             case PAUSE -> member.pause(fault.amount());
-            case CLOCK_STEP -> member.clock.step(fault.amount());
+            case CLOCK_STEP -> member.node.clock.step(fault.amount());
             case SLOW_DISK -> member.disk.slow(fault.amount());
             case FAILING_DISK -> member.disk.fail();
             case ROT -> member.rot(fault.amount(), fault.other() == 0);

@@ -151,7 +151,8 @@ record IdleChecks(SimOptions options, SimNodes nodes)
         final long members = log.chosen.membership().members();
         return !log.operator.isAsking() && log.members.stream().allMatch(member ->
             !nodes.all.get(member.memberId).isAlive() ||
-            (member.isAlive() ? log.isIn(members, member) : !MemberSet.contains(members, member.memberId)));
+            (member.isAlive() ? log.isIn(members, member) :
+                member.isDeadForGood() && !MemberSet.contains(members, member.memberId)));
     }
 
     private static long stepsOf(final SimCluster log)

@@ -95,7 +95,7 @@ public final class MachineFaultsRun
         client.load = SimProber.Load.NONE;
         client.order(FaultyMachine.PLAIN);
         await("V2", "the cluster does not recover", SETTLE_NS, () -> client.isIdle() && cluster.leader().isPresent() &&
-            cluster.setOf(member -> member.isAlive() && member.isLeaderAlive() && member.clientSide.hasAppliedAll()) ==
+            cluster.setOf(member -> member.isAlive() && member.isLeaderAlive() && member.hasAppliedAll()) ==
             all);
         cluster.events.runFor(random.between(2 * SECOND_NS, 4 * SECOND_NS));
         await("H6", "a difference is reported, although all states are equal", LIMIT_NS,
@@ -153,7 +153,7 @@ public final class MachineFaultsRun
             cluster.network.healAll();
         }
         awaitOutvoted(victim);
-        final long named = cluster.member(victim).divergedAt;
+        final long named = cluster.member(victim).node.divergedAt;
         Violation.check(named == machines.lastOnCorrectState, "H7",
             "a member names command {}, although command {} corrupted it", named, machines.lastOnCorrectState);
     }
@@ -253,7 +253,7 @@ public final class MachineFaultsRun
 
     private static Divergence divergenceOf(final SimMember member)
     {
-        return member.clientSide.machineHealth().divergence();
+        return member.parts.host.mailbox().health().divergence();
     }
 
     private SimMember leader()

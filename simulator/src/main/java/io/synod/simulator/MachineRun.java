@@ -109,7 +109,7 @@ public final class MachineRun
         final long decided = cluster.members.get(0).isAlive() ?
             cluster.members.get(0).replica().decidedThrough() : 0;
         return cluster.members.stream().allMatch(member -> member.isAlive() &&
-            member.replica().decidedThrough() == decided && member.clientSide.hasAppliedAll());
+            member.replica().decidedThrough() == decided && member.hasAppliedAll());
     }
 
     private String describe()

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 import io.synod.annotation.Internal;
+import io.synod.logs.SleepingTask;
 import io.synod.protocol.MemberSet;
 
 /**
@@ -30,6 +31,7 @@ public final class ManyLogsRun
     private final SimOptions options;
     private final SimNodes nodes;
     private final SimRandom random;
+    private final SimCluster main;
     private final IdleChecks checks;
     private final long allMembers;
 
@@ -40,10 +42,7 @@ public final class ManyLogsRun
     {
         options = isAltering ? truncating(options(seed)) : options(seed);
         random = new SimRandom(seed, "many logs");
-        // Runs that corrupt records use no write-ahead file. The class Rot relies on the durable position that is
-        // stored in the journal, and that position lags if a write-ahead file is used.
-        final boolean hasWriteAhead = options.disks().rots() == 0 && new SimRandom(seed, "write-ahead").chance(0.5);
-        nodes = new SimNodes(options, new EventQueue(), hasWriteAhead);
+        nodes = new SimNodes(options, new EventQueue());
         checks = new IdleChecks(options, nodes);
         allMembers = options.membership().members();
         final List<ClientOptions> clients =
@@ -54,22 +53,26 @@ public final class ManyLogsRun
         for (final ClientOptions ofLog : clients)
         {
             final int logId = nodes.logs.size() + 1;
-            final SimCluster log = nodes.addLog(logId, options.forLog(logId, ofLog), null, null, lines);
+            final SimCluster log = nodes.addLog(logId, options.forLog(logId, ofLog), null, lines);
             planFaults(log, logId == 1, share);
         }
         nodes.logs.get(1).clients.areRare = true;
         nodes.logs.get(2).clients.finish();
         retention = isAltering ? new RetentionSteps(options, nodes) : null;
+        // The main log only lists the nodes.
+        main = new SimCluster(options.forLog(0, options.clients().none()), null, nodes, 0, null);
+        main.clients.finish();
+        nodes.all.forEach(SimNode::start);
     }
 
     /**
-     * Returns options with truncation enabled, so that the simulated clients expect it. Also disables corruption by
-     * {@link Rot}, which needs files of full length.
+     * Returns options with truncation enabled, so that the simulated clients expect it. The clocks are right,
+     * because wrong ones delay expiry; {@link ClocksRun} has those.
      */
     private static SimOptions truncating(final SimOptions drawn)
     {
         final DiskOptions disks = drawn.disks();
-        return drawn.withDisks(new DiskOptions(
+        return drawn.withTimeServer().withDisks(new DiskOptions(
             disks.segmentLength(), disks.durability(), 0, 0, 0, disks.snapshotInterval(), disks.heldLength()));
     }
 
@@ -84,7 +87,8 @@ public final class ManyLogsRun
         {
             next += 1L << 52;
         }
-        return SimOptions.draw(next);
+        // Rot needs files of full length, which named logs do not have.
+        return SimOptions.draw(next).withDisks(SimOptions.draw(next).disks().withoutRot());
     }
 
     public static SimReport run(final long seed)
@@ -116,7 +120,8 @@ public final class ManyLogsRun
             {
                 nodes.events.after(fault.timeNs(), () -> nodes.all.forEach(node -> node.crash(fault.amount())));
             }
-            else if (isFirst || !SHARED_FAULTS.contains(fault.kind()))
+            else if (isFirst ? fault.kind() != Fault.Kind.CLOCK_STEP || !options.hasTimeServer() :
+                !SHARED_FAULTS.contains(fault.kind()))
             {
                 nodes.events.after(fault.timeNs(), () -> injector.inject(fault));
             }
@@ -135,7 +140,6 @@ public final class ManyLogsRun
         nodes.all.forEach(SimNode::mend);
         for (final SimCluster log : nodes.logs)
         {
-            log.network.calm(allMembers);
             log.members.forEach(SimMember::mend);
             log.clients.finish();
         }
@@ -171,7 +175,7 @@ public final class ManyLogsRun
         }
         if (retention == null && random.chance(0.3))
         {
-            new Starvation(options, nodes, random).run(checks);
+            new Starvation(options, nodes, random).run(checks, main);
         }
     }
 
@@ -192,7 +196,13 @@ public final class ManyLogsRun
             case 2 -> cutOff(member.memberId, others);
             case 3 ->
             {
+                final SleepingTask task = member.isAlive() ? member.task() : null;
                 member.crash(FOREVER_NS);
+                if (task != null)
+                {
+                    // The replica's own revocation, which its next step would make, must precede the others.
+                    task.onStopped();
+                }
                 revokeMany(member.memberId, random.pick(0, BURST));
                 checks.awaitLeader(log, others);
                 member.mend();

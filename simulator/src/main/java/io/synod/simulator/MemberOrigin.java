@@ -5,10 +5,6 @@ import org.agrona.DirectBuffer;
 
 import io.synod.memory.Memberships;
 import io.synod.protocol.Slot;
-import io.synod.quorum.CurrentMembership;
-import io.synod.quorum.Membership;
-import io.synod.transport.MemberIdentity;
-import io.synod.transport.PeerIdentity;
 
 /**
  * The identity and initial state of a member. A member that replaces one with a lost disk has the same id, but a new
@@ -21,24 +17,6 @@ import io.synod.transport.PeerIdentity;
  */
 record MemberOrigin(int memberId, int incarnation, DirectBuffer description, long fromSlot, DirectBuffer backup)
 {
-    private static final long CLUSTER_ID = 7;
-
-    static MemberOrigin first(final int memberId, final Membership membership)
-    {
-        return new MemberOrigin(memberId, 0, Memberships.describe(membership, Memberships.digests()), Slot.NONE, null);
-    }
-
-    /** A placeholder for a node that has no replica of the log. It never starts. */
-    static MemberOrigin absent(final int memberId)
-    {
-        return new MemberOrigin(memberId, 0, null, Slot.NONE, null);
-    }
-
-    boolean isAbsent()
-    {
-        return description == null;
-    }
-
     static long digestOf(final int memberId, final int incarnation)
     {
         return Memberships.digestOf(memberId) + 1000L * incarnation;
@@ -47,10 +25,5 @@ record MemberOrigin(int memberId, int incarnation, DirectBuffer description, lon
     long digest()
     {
         return digestOf(memberId, incarnation);
-    }
-
-    PeerIdentity identityIn(final CurrentMembership current)
-    {
-        return new PeerIdentity(new MemberIdentity(CLUSTER_ID, 0, memberId), current);
     }
 }

@@ -24,11 +24,10 @@ public final class NodeFaults
     public void crash(final int nodeId, final long downNs)
     {
         final SimNode node = nodes.get(nodeId);
-        final List<SimMember> running = node.members().stream().filter(SimMember::isAlive).toList();
+        final List<SimMember> running = node.members();
         switch (running.isEmpty() ? 0 : random.between(0, 7))
         {
-            case 5 -> node.disk.crashInside(random.between(1, 8));
-            case 6 -> random.pick(running).crashPoint.arm(random.between(1, 37));
+            case 5, 6 -> node.crashPoint.arm(random.between(1, 60));
             case 7 -> random.pick(running).disk.fail();
             default -> node.crash(downNs);
         }

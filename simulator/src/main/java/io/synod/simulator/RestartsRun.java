@@ -115,8 +115,7 @@ public final class RestartsRun
 
     private static boolean votes(final CatalogNode node, final int logId, final CurrentMembership membership)
     {
-        final CatalogReplica replica = node.directories.get(logId);
-        return replica != null && replica.isRunning() && membership.isVoter(node.id) &&
-            membership.digest(node.id) == replica.digest;
+        final SimMember member = node.running(logId);
+        return member != null && membership.isVoter(node.id) && membership.digest(node.id) == member.origin.digest();
     }
 }

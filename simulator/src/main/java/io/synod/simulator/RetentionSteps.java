@@ -97,7 +97,7 @@ final class RetentionSteps
     private void checkDeleted(final SimMember member)
     {
         final Replica replica = member.replica();
-        final MappedJournal journal = member.snapshots.journal().mapped;
+        final MappedJournal journal = member.disk.journal().mapped;
         final long unneeded = replica.snapshots().unneededThrough(replica.decidedThrough());
         // A file is needed until all slots that were undecided when the next file began have been decided.
         // It is also needed while a later file has the entries of its hole, which can double the size.

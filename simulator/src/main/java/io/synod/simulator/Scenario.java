@@ -33,9 +33,10 @@ public enum Scenario
     PRODUCERS(11, 4),
     /** State machines block, fall behind and diverge: {@link MachineFaultsRun}. */
     MACHINES(43, 7),
-
     /** All faults, with many requests in flight: {@link WideWindowsRun}. */
-    WIDE_WINDOWS(13, 2);
+    WIDE_WINDOWS(13, 2),
+    /** Directories go back or are wiped, founders are late, and nodes starve or are older: {@link HostsRun}. */
+    HOSTS(47, 17);
 
     private final int seedsPerRun;
     private final int remainder;
@@ -74,6 +75,7 @@ public enum Scenario
             case PRODUCERS -> ProducersRun.run(seed, lines);
             case MACHINES -> MachineFaultsRun.run(seed, lines);
             case WIDE_WINDOWS -> WideWindowsRun.run(seed, lines);
+            case HOSTS -> HostsRun.run(seed, lines);
         };
     }
 

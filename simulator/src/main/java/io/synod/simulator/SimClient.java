@@ -103,7 +103,8 @@ final class SimClient extends SimPolled implements AckHandler
             (!clients.areRare || random.chance(RARE_OFFERS)))
         {
             final int window = options.clients().window();
-            for (int burst = window > WINDOW_REQUESTS ? random.between(1, window / 2) : 1; burst > 0; burst--)
+            final int maxBurst = clients.areInterleaved ? 2 : window / 2;
+            for (int burst = window > WINDOW_REQUESTS ? random.between(1, maxBurst) : 1; burst > 0; burst--)
             {
                 offer();
             }

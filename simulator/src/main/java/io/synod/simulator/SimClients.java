@@ -19,19 +19,20 @@ final class SimClients
     final SimCluster cluster;
     final OrderChecker order;
     final ClientChecker checker;
-    private final List<SimClient> appenders = new ArrayList<>();
+    final List<SimClient> appenders = new ArrayList<>();
     private final List<SimSubscriber> subscribers = new ArrayList<>();
     /** The appenders, the subscribers, and clients of other kinds. */
-    private final List<SimParticipant> all = new ArrayList<>();
+    final List<SimParticipant> all = new ArrayList<>();
     private final SimPositions positions;
     private final SimOwners owners;
     final SimReleases releases;
-    private long connections;
     private long instances;
     /** The bytes of all commands that appenders have offered. */
     long offeredBytes;
     /** Whether appenders send commands only rarely, and otherwise just keep their sessions alive. */
     boolean areRare;
+    /** Whether appenders with wide windows send short bursts, so that their commands alternate in the log. */
+    boolean areInterleaved;
 
     SimClients(final SimCluster cluster)
     {
@@ -69,7 +70,7 @@ final class SimClients
 
     SimLinks newLinks(final SimRandom random)
     {
-        return new SimLinks(this, random, ++connections);
+        return new SimLinks(this, random, cluster.nodes.newConnectionId());
     }
 
     /** Returns a new id for a producer instance. A producer gets a new id each time it starts. */
@@ -143,10 +144,10 @@ final class SimClients
     }
 
     /** Checks, after a long quiet period, that members keep no connections or subscriptions of dead clients. */
-    void checkForgotten(final List<SimClientService> sides)
+    void checkForgotten(final List<ClientSide> sides)
     {
-        int feeds = 0;
-        for (final SimClientService side : sides)
+        long feeds = 0;
+        for (final ClientSide side : sides)
         {
             final int living = appenders.size() + subscribers.size() +
                 (int)subscribers.stream().filter(SimSubscriber::isNamed).count();

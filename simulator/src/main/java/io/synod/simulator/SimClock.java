@@ -12,9 +12,9 @@ final class SimClock
     private static final long START_NS = 1L << 40;
 
     private final EventQueue events;
-    private final boolean hasTimeServer;
+    private boolean hasTimeServer;
     private final double rate;
-    private final long originNs;
+    private long originNs;
     private long wallOffsetNs;
 
     SimClock(final SimOptions options, final EventQueue events, final SimRandom random)
@@ -33,13 +33,26 @@ final class SimClock
 
     long wallNs()
     {
-        return (hasTimeServer ? START_NS + events.nowNs() : localNs()) + wallOffsetNs;
+        return START_NS + (hasTimeServer ? events.nowNs() : localNs() - originNs) + wallOffsetNs;
     }
 
     /** Returns how much virtual time passes while the monotonic clock advances by {@code localNs}. */
     long elapsedNs(final long localNs)
     {
         return localNs <= 0 ? 0 : 1 + (long)Math.ceil(Math.min(localNs, NEVER_NS) / rate);
+    }
+
+    /** Sets the wall clock, which from now on runs at the true rate. */
+    void set(final long wallNs)
+    {
+        hasTimeServer = true;
+        step(wallNs - wallNs());
+    }
+
+    /** Makes the monotonic clock miss a pause that begins now. The wall clock needs a time server. */
+    void suspend(final long durationNs)
+    {
+        originNs -= durationNs;
     }
 
     void step(final long byNs)

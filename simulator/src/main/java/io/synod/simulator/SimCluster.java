@@ -9,10 +9,18 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
 import org.agrona.collections.Long2LongHashMap;
+import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.memory.Memberships;
+import io.synod.memory.MemoryRecord;
 import io.synod.protocol.MemberSet;
+import io.synod.protocol.MembershipDescriptor;
+import io.synod.protocol.Slot;
 import io.synod.quorum.CurrentMembership;
+import io.synod.quorum.Membership;
 import io.synod.replica.ReplicaView;
 import io.synod.simulator.check.ChosenLog;
 import io.synod.simulator.check.MemberChecker;
@@ -26,14 +34,9 @@ final class SimCluster
 {
     final SimOptions options;
     final EventQueue events;
-    /** The nodes that this log shares with other logs; null if each member has its own machine. */
+    /** The machines, which this log may share with others. */
     final SimNodes nodes;
     final int logId;
-    /**
-     * Null if all members exist from the start. Otherwise the log begins without members, the caller adds them with
-     * {@link #replace}, and this callback runs after each step of a member.
-     */
-    final Consumer<SimMember> afterStep;
     final ChosenLog chosen;
     /** Null if the members have no state machine. */
     final MachineSource application;
@@ -41,63 +44,100 @@ final class SimCluster
     final SimNetwork network;
     final Trace trace;
     final List<SimMember> members = new ArrayList<>();
-    private final List<SimClientService> services = new ArrayList<>();
+    private final List<ClientSide> services = new ArrayList<>();
     private final Long2LongHashMap runOfBallot = new Long2LongHashMap(0);
     final SimClients clients;
     final SimOperator operator;
     final SimRestores restores;
     /** Increases with each restore from a backup, so that clients can detect that the cluster was replaced. */
     long formation = 1;
-    /** Whether the members that start from now on run a {@link io.synod.replica.HistoryCheck}. */
-    boolean checksHistories = Boolean.getBoolean("synod.history");
 
+    /** Starts a cluster whose nodes have no other log. */
     SimCluster(final SimOptions options, final MachineSource application, final Consumer<String> lines)
     {
-        this(options, application, null, 0, null, lines);
+        this(options, application, null, 0, lines);
+        nodes.all.forEach(SimNode::start);
     }
 
+    /** If a catalog places the log, it begins without members: see {@link #admit}. */
     SimCluster(
         final SimOptions options,
         final MachineSource application,
-        final SimNodes nodes,
+        final SimNodes shared,
         final int logId,
-        final Consumer<SimMember> afterStep,
         final Consumer<String> lines)
     {
         this.options = options;
-        this.nodes = nodes;
         this.logId = logId;
-        this.afterStep = afterStep;
-        events = nodes == null ? new EventQueue() : nodes.events;
         this.application = application;
+        events = shared == null ? new EventQueue() : shared.events;
         order = new OrderChecker(application == null);
         chosen = new ChosenLog(options.membership());
         trace = new Trace(events, lines);
         trace.options(options.membership());
-        final SimNetwork.Receiver receiver = (to, frame, length) -> members.get(to).onFrame(frame, length);
-        network = nodes == null ?
-            new SimNetwork(options, events, receiver) : new SimNetwork(options, nodes.network, receiver);
+        nodes = shared == null ? new SimNodes(options, events, trace, false) : shared;
+        network = nodes.network;
+        final DirectBuffer first = encode(options.membership(), Memberships.digests());
         for (int i = 0; i < options.memberCount(); i++)
         {
-            services.add(new SimClientService(this, i));
-            members.add(
-                newMember(afterStep == null ? MemberOrigin.first(i, options.membership()) : MemberOrigin.absent(i)));
+            services.add(new ClientSide(logId));
+            members.add(null);
+            place(new MemberOrigin(i, 0, first, Slot.NONE, null));
         }
         operator = new SimOperator(this);
         restores = new SimRestores(this);
         clients = new SimClients(this);
-        if (nodes != null)
+        if (nodes.hasNamedLogs)
         {
             // Applications cannot release the commands of a named log for truncation.
             clients.releases.finish();
         }
     }
 
-    private SimMember newMember(final MemberOrigin origin)
+    /** Encodes a membership. A named log has no option for priorities, so its membership carries them. */
+    DirectBuffer encode(final Membership membership, final long[] digests)
+    {
+        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        int length = MembershipDescriptor.putHeader(buffer, 0, membership.epoch(), membership.quorum().phase1(),
+            membership.quorum().phase2(), membership.voters(), membership.learners());
+        final long all = membership.members();
+        for (int id = MemberSet.first(all); id != MemberSet.NOBODY; id = MemberSet.next(all, id))
+        {
+            final int at = length;
+            length += MembershipDescriptor.putMember(
+                buffer, at, digests[id], NodeConfigs.addressOf(id, logId != 0).endpoint());
+            if (logId != 0)
+            {
+                MembershipDescriptor.setPriority(buffer, at, options.priorityOf(id));
+            }
+        }
+        return new UnsafeBuffer(buffer.byteArray(), 0, length);
+    }
+
+    /** Gives a node a new directory for this log. With a catalog, it is only a placeholder that never starts. */
+    private SimMember place(final MemberOrigin origin)
+    {
+        final SimNode node = nodes.all.get(origin.memberId());
+        final SimMember member = admit(origin, new SimDisk(node, origin.incarnation()));
+        if (node.catalogNode == null)
+        {
+            node.placed.put(logId, member);
+        }
+        else
+        {
+            member.disk.isRetired = true;
+        }
+        return member;
+    }
+
+    /** Makes the replica in a directory this log's member on its node. */
+    SimMember admit(final MemberOrigin origin, final SimDisk disk)
     {
         final MemberChecker checker = new MemberChecker(
             origin.memberId(), origin.incarnation(), origin.digest(), chosen, order, runOfBallot, this::led);
-        return new SimMember(this, origin, checker, services.get(origin.memberId()));
+        final SimMember member = new SimMember(this, origin, checker, services.get(origin.memberId()), disk);
+        members.set(origin.memberId(), member);
+        return member;
     }
 
     private void led(final int memberId, final ReplicaView view)
@@ -112,12 +152,7 @@ final class SimCluster
     /** Replaces a member that has stopped permanently with a new one. */
     void replace(final MemberOrigin origin)
     {
-        final SimMember member = newMember(origin);
-        members.set(origin.memberId(), member);
-        if (member.sharesDisk())
-        {
-            member.start();
-        }
+        place(origin).start();
     }
 
     /**
@@ -134,6 +169,24 @@ final class SimCluster
         operator.restore();
         clients.restore();
         origins.forEach(this::replace);
+    }
+
+    /** Begins as the recovery of another cluster. The survivor's entries count as decided, whether or not they were. */
+    void continueFrom(
+        final SimCluster old, final List<MemoryRecord> survived, final long lastSlot, final CurrentMembership founder)
+    {
+        if (old != null)
+        {
+            chosen.copy(old.chosen);
+            order.copy(old.order);
+        }
+        survived.stream().filter(record -> record.type() == MemoryRecord.Type.DECIDED_ENTRY).forEach(record ->
+        {
+            chosen.adopt(record);
+            order.adopt(record);
+        });
+        chosen.restore(lastSlot, founder);
+        order.restore(lastSlot);
     }
 
     SimMember member(final int memberId)

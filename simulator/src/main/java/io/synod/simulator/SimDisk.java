@@ -1,45 +1,46 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.util.Random;
 import java.util.function.Consumer;
 
-import org.agrona.CloseHelper;
-import org.agrona.DirectBuffer;
+import org.agrona.LangUtil;
 import org.agrona.collections.LongArrayList;
 import org.agrona.collections.LongHashSet;
 
-import io.synod.backup.Restore;
-import io.synod.journal.Durability;
-import io.synod.journal.Incarnation;
-import io.synod.journal.JournalConfig;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
 import io.synod.journal.MappedJournal;
 import io.synod.journal.StorageFault;
 import io.synod.journal.memory.BlockStorage;
 import io.synod.memory.MemoryJournal;
 import io.synod.memory.MemoryRecord;
 import io.synod.port.Journal;
+import io.synod.protocol.ConfigException;
+import io.synod.protocol.HistoryFault;
 import io.synod.simulator.check.Violation;
-import io.synod.snapshot.SnapshotStore;
+import io.synod.snapshot.memory.SnapshotDisk;
 
 /**
- * One machine's disk, with the production journal on it. A step of the member that writes records is followed by an
- * fsync, which completes after a delay. An fsync can be slow or fail permanently, the disk can fill up, and a crash
+ * The disk under one replica's directory. When a step of the member has written records, the syncer's fsync completes
+ * after a delay. An fsync can be slow or fail permanently, the disk can fill up, and a crash
  * loses random unsynced blocks.
  */
 final class SimDisk extends SimPart
 {
-    private static final long CLUSTER_ID = 7;
-    private static final long RESTORE_STEP_NS = 1_000_000L;
-
-    private final SimMember member;
-    private final Incarnation incarnation;
-    /** The disk that the journal shares with other logs; null if it shares none. */
-    private final NodeDisk nodeDisk;
-    private final boolean usesWriteAhead;
     final BlockStorage storage;
-    private final JournalConfig config;
+    final SnapshotDisk snapshotFiles;
+    final SimNode node;
+    final int incarnation;
+    /** Null until the directory's replica knows its cluster. */
+    SimMember member;
+    /** Whether the directory is never used again, because it is unrecoverable or its member was removed. */
+    boolean isRetired;
+    /** Whether a fault has destroyed a part of the directory, so that its replica may refuse to start. */
+    boolean isLost;
+    /** Whether the journal, or the file {@code node}, was replaced by an older copy. */
+    boolean hasGoneBack;
+    private final double inlineChance;
     private final LongArrayList ends = new LongArrayList();
     private final Rot rot;
     private final LongHashSet struckHeaders = new LongHashSet();
@@ -47,66 +48,122 @@ final class SimDisk extends SimPart
     private SimJournal journal;
     private MemoryJournal memory = new MemoryJournal();
     private int durableRecords;
+    private long openedPosition;
     private boolean isForcing;
     private boolean isFailing;
     private boolean isFull;
     private long fullUntilNs;
     private long capacity = Long.MAX_VALUE;
     private long addedLength;
-    private boolean isLost;
+    /** Whether an injected fault was active at the last start. If so, even an intact journal may fail to open. */
     private boolean mayRefuse;
     private int syncingRecords;
     private long syncs;
     private long slowUntilNs;
     private long slowByNs;
 
-    SimDisk(final SimMember member, final NodeDisk nodeDisk)
+    SimDisk(final SimNode node, final int incarnation)
     {
-        super(member.options, member.events, new SimRandom(member.options.seed(), "disk" + member.memberId));
-        this.member = member;
-        this.nodeDisk = nodeDisk;
-        usesWriteAhead = nodeDisk != null && member.logId != 0;
-        // The write-ahead file must distinguish successive directories of the same log.
-        incarnation = new Incarnation(options.seed(), usesWriteAhead ? member.origin.digest() : member.memberId);
-        storage = new BlockStorage(member.crashPoint::onCall);
-        // Named logs use small journals, whose files and in-memory tables grow on demand.
-        if (usesWriteAhead || Boolean.getBoolean("synod.small"))
-        {
-            storage.small();
-        }
+        this(node, incarnation, new BlockStorage(node.crashPoint::onCall), null);
+    }
+
+    private SimDisk(final SimNode node, final int incarnation, final BlockStorage storage, final SnapshotDisk snapshots)
+    {
+        super(node.options, node.events,
+            new SimRandom(node.options.seed(), "disk" + MemberOrigin.digestOf(node.memberId, incarnation)));
+        this.node = node;
+        this.incarnation = incarnation;
+        this.storage = storage;
+        snapshotFiles =
+            snapshots == null ? new SnapshotDisk(new Random(random.nextLong()), node.crashPoint::onCall) : snapshots;
         if (options.disks().isLimited())
         {
             storage.reportSpace();
         }
         rot = new Rot(storage, options.disks().segmentLength(), random);
-        config = new JournalConfig(CLUSTER_ID, member.memberId, usesWriteAhead ? member.logId : 0,
-            options.disks().segmentLength(), options.disks().durability(), 0, 8)
-            .checkHolds(options.limits().maxBatchLength());
+        inlineChance = new SimRandom(options.seed(), "inline").pick(0, 0, 10, 50) / 100.0;
+    }
+
+    /** Identifies the directory. */
+    long digest()
+    {
+        return MemberOrigin.digestOf(node.memberId, incarnation);
+    }
+
+    /** Copies the journal's files as they are now. */
+    BlockStorage copy()
+    {
+        storage.forceDirectory();
+        return storage.copy(node.crashPoint::onCall);
+    }
+
+    /** Returns this disk with an older copy of its journal. Its replica gets new checkers. */
+    SimDisk goBackTo(final BlockStorage copy)
+    {
+        final SimDisk older = new SimDisk(node, incarnation, copy, snapshotFiles);
+        older.ends.addAll(ends);
+        older.memory = memory;
+        older.hasGoneBack = true;
+        return older;
+    }
+
+    BlockStorage open()
+    {
+        mayRefuse = isFull || storage.isForceFailing();
+        snapshotFiles.time(events.nowNs());
+        return storage;
+    }
+
+    /** Checks that the replica in this directory had a reason to stop, and rethrows the fault if not. */
+    void judge(final Throwable fault, final boolean hasTakenPart)
+    {
+        if (fault instanceof ConfigException refusal && refusal.prospect() == ConfigException.Prospect.REMOVED)
+        {
+            member.checker.onDismissed();
+            isRetired = true;
+        }
+        else if (hasGoneBack && (fault instanceof ConfigException || fault instanceof HistoryFault))
+        {
+            isRetired = true;
+        }
+        else if (fault instanceof StorageFault && !hasTakenPart)
+        {
+            isRetired |= isLost && node.catalogNode == null;
+            Violation.check(isLost || hasGoneBack || node.disks.all().stream().anyMatch(disk -> disk.mayRefuse), "S3",
+                "an undamaged directory of node {} was rejected: " + fault.getMessage(), node.memberId);
+        }
+        else if (!isExpected(fault))
+        {
+            LangUtil.rethrowUnchecked(fault);
+        }
+    }
+
+    private boolean isExpected(final Throwable fault)
+    {
+        if (fault instanceof ConfigException refusal)
+        {
+            // A cluster may refuse a directory that it has not admitted.
+            return member == null || refusal.prospect() == ConfigException.Prospect.LATER;
+        }
+        return fault instanceof CrashNow || fault instanceof StorageFault ||
+            fault instanceof SynodException stop && stop.reason() == Reason.CLUSTER_REPLACED;
     }
 
     /**
-     * Opens the journal from the data that survived the last crash.
-     *
-     * @throws StorageFault if the member must not start.
+     * Compares a journal that was just opened with what must have survived, and returns it with its checks.
      */
-    SimJournal start(final Consumer<MemoryRecord> listener)
+    SimJournal start(final MappedJournal opened, final Consumer<MemoryRecord> listener)
     {
-        isForcing = false;
         isFailing = false;
-        mayRefuse = isFull || storage.isForceFailing();
-        mapped = null;
-        mapped = MappedJournal.open(storage, config, incarnation);
-        if (usesWriteAhead)
-        {
-            mapped.shareForces(nodeDisk.file(), () -> {});
-        }
+        mapped = opened;
+        openedPosition = mapped.durablePosition();
         int left = 0;
         while (left < ends.size() && ends.getLong(left) <= mapped.tailPosition())
         {
             left++;
         }
         Violation.check(left >= durableRecords, "S1", "member {} has {} records after a crash, but {} were durable",
-            member.memberId, left, durableRecords);
+            node.memberId, left, durableRecords);
         markDurable(left, Long.MAX_VALUE);
         while (ends.size() > left)
         {
@@ -114,27 +171,8 @@ final class SimDisk extends SimPart
         }
         memory = MemoryJournal.afterCrash(memory, left, listener);
         final int firstRecord = firstRecord(mapped, ends, memory);
-        journal = new SimJournal(member.memberId, mapped, memory, firstRecord, member.crashPoint, this::onAppended);
+        journal = new SimJournal(node.memberId, mapped, memory, firstRecord, node.crashPoint, this::onAppended);
         return journal;
-    }
-
-    /** Restores a backup onto a new machine. Returns the first slot after the backup. */
-    long restore(final DirectBuffer backup, final SnapshotStore snapshots)
-    {
-        start(record -> {});
-        final long[] timeNs = {events.nowNs()};
-        try
-        {
-            final long nextSlot = Restore.restore(
-                backup, journal, mapped.syncer(), () -> timeNs[0] += RESTORE_STEP_NS, snapshots);
-            mapped.syncer().force();
-            markDurable(ends.size(), Long.MAX_VALUE);
-            return nextSlot;
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
     }
 
     /** Index of the first acceptor state record in the oldest file. A truncated journal begins at that record. */
@@ -147,24 +185,6 @@ final class SimDisk extends SimPart
             first++;
         }
         return first;
-    }
-
-    /** Crashes the process, and sometimes the machine. Returns true for a power loss, which loses unsynced data. */
-    boolean crash(final boolean isNodeRunning)
-    {
-        isForcing = false;
-        if (nodeDisk != null && isNodeRunning)
-        {
-            CloseHelper.close(mapped);
-            return false;
-        }
-        final boolean isPowerLost = nodeDisk != null ?
-            nodeDisk.isPowerLost() : options.disks().durability() == Durability.FLUSHED && random.chance(0.7);
-        if (isPowerLost)
-        {
-            NodeDisk.losePower(storage, random);
-        }
-        return isPowerLost;
     }
 
     /**
@@ -199,21 +219,17 @@ final class SimDisk extends SimPart
         return journal;
     }
 
-    /** Whether a record header was destroyed, so that the member may refuse to start. */
-    boolean isLost()
-    {
-        return isLost;
-    }
-
-    /** Whether an injected fault was active at the last start. If so, even an intact journal may fail to open. */
-    boolean mayRefuse()
-    {
-        return mayRefuse;
-    }
-
     void work()
     {
-        mapped.syncer().makeSegment(events.nowNs());
+        if (options.disks().isLimited())
+        {
+            capacity = options.disks().size() + addedLength - snapshotFiles.used();
+            snapshotFiles.capacity(options.disks().size() - storage.used());
+            if (!isFull)
+            {
+                storage.capacity(capacity);
+            }
+        }
         if (isForcing || durableRecords == ends.size())
         {
             return;
@@ -221,56 +237,85 @@ final class SimDisk extends SimPart
         isForcing = true;
         syncingRecords = ends.size();
         final long slowNs = events.nowNs() < slowUntilNs ? slowByNs : 0;
-        await((options.diskNs() == 0 ? 0 : random.exponential(options.diskNs())) + slowNs);
+        await((options.diskNs() == 0 ? 1 : random.exponential(options.diskNs())) + slowNs);
     }
 
     private void await(final long delayNs)
     {
-        if (usesWriteAhead)
-        {
-            nodeDisk.sync(this, delayNs);
-            return;
-        }
         final long syncId = ++syncs;
-        events.after(delayNs, () ->
+        // An fsync goes on during a pause of the process, but the syncer cannot report it.
+        node.after(delayNs, () ->
         {
-            if (isForcing && syncId == syncs)
+            if (syncId == syncs)
             {
-                finishSync();
+                node.input(this::finishSync);
             }
         });
     }
 
     private void finishSync()
     {
+        final BlockStorage synced = member.logId == 0 || !isFailing ? storage : node.disks.shared().storage;
         if (isFailing)
         {
-            storage.failNextForce();
+            synced.failNextForce();
         }
         try
         {
-            mapped.syncer().force();
+            node.running.sync(member.logId);
         }
-        catch (final StorageFault | CrashNow died)
+        finally
         {
-            member.fail(options.timing().leaderTimeoutNs());
-            return;
+            synced.healForce();
         }
-        onSynced();
+        isForcing = false;
+        // Records appended during the fsync are on disk too, but are not reported yet.
+        report(syncingRecords);
+        work();
+        if (member.logId != 0)
+        {
+            node.running.manager().log(member.logId).wake();
+        }
     }
 
-    /** Adds the new records to the next frame of the write-ahead file, or syncs the journal if they do not fit. */
-    void stage()
+    /** Whether the replica thread may call fsync itself now. Such an fsync takes no time. */
+    boolean maySyncInline()
     {
-        mapped.syncer().doWork(events.nowNs());
+        return !isForcing && !isFailing && events.nowNs() >= slowUntilNs && random.chance(inlineChance);
     }
 
-    void onSynced()
+    /** The durable position as the replica sees it. */
+    long reportedPosition()
+    {
+        if (!isForcing && !isAllDurable())
+        {
+            report(ends.size());
+        }
+        return Math.max(openedPosition, durableRecords == 0 ? 0 : ends.getLong(durableRecords - 1));
+    }
+
+    private void report(final int records)
+    {
+        final int before = durableRecords;
+        markDurable(records, mapped.durablePosition());
+        if (durableRecords > before)
+        {
+            member.cluster.trace.durable(node.memberId, durableRecords);
+        }
+    }
+
+    void onStopped()
     {
         isForcing = false;
-        // Records appended during the fsync may be on disk too, but are not reported yet.
-        markDurable(syncingRecords, mapped.durablePosition());
-        member.onSynced();
+        syncs++;
+    }
+
+    /** Keeps only a random share of the unsynced blocks and directory changes. */
+    void losePower()
+    {
+        final double kept = random.pick(0, 1, 2, 3) / 3.0;
+        storage.losePower((name, block) -> random.chance(kept), changes -> random.between(0, changes));
+        snapshotFiles.losePower();
     }
 
     /** Tells the checker that the first {@code records} are durable, except any that end after {@code position}. */
@@ -303,31 +348,12 @@ final class SimDisk extends SimPart
         isFailing = true;
     }
 
-    boolean isFailing()
-    {
-        return isFailing;
-    }
-
-    boolean isForcing()
-    {
-        return isForcing;
-    }
-
     /** Enlarges the disk if it is full, and each of its files is needed for a slot after {@code decidedThrough}. */
     void enlargeIfAllIsNeeded(final long decidedThrough)
     {
         if (mapped.syncer().isOutOfSpace() && !mapped.isTruncatable(decidedThrough, Long.MAX_VALUE))
         {
             addedLength += options.disks().size();
-        }
-    }
-
-    void share(final long othersLength)
-    {
-        capacity = options.disks().size() + addedLength - othersLength;
-        if (!isFull)
-        {
-            storage.capacity(capacity);
         }
     }
 
@@ -357,7 +383,7 @@ final class SimDisk extends SimPart
         storage.healForce();
         if (isForcing)
         {
-            await(options.diskNs());
+            await(1 + options.diskNs());
         }
     }
 
@@ -381,11 +407,6 @@ final class SimDisk extends SimPart
     int durableRecords()
     {
         return durableRecords;
-    }
-
-    long durablePosition()
-    {
-        return durableRecords == 0 ? 0 : ends.getLong(durableRecords - 1);
     }
 
     /** The snapshot record that was appended at startup; null if there was none. */

@@ -5,6 +5,7 @@ import java.util.List;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.codecs.client.AcksDecoder;
 import io.synod.codecs.client.AppendAtomicDecoder;
 import io.synod.codecs.client.AppendBatchDecoder;
 import io.synod.codecs.client.AppendDecoder;
@@ -13,7 +14,8 @@ import io.synod.codecs.client.ClientHeaderDecoder;
 import io.synod.simulator.check.ClientChecker;
 import io.synod.simulator.check.Violation;
 import io.synod.transport.FrameError;
-import io.synod.transport.client.ClientIdentity;
+import io.synod.transport.aeron.ControlledFrameHandler;
+import io.synod.transport.aeron.ResponseStream;
 import io.synod.transport.client.CommandsAdapter;
 import io.synod.transport.client.ReplyAdapter;
 import io.synod.transport.client.RequestAdapter;
@@ -25,8 +27,6 @@ import io.synod.transport.client.RequestAdapter;
  */
 final class SimLink extends SimPart
 {
-    static final ClientIdentity IDENTITY = new ClientIdentity(7, 0);
-
     /** The size of the field that contains the body's length. It follows a message's fixed block. */
     private static final int BODY_HEADER_LENGTH = 4;
     private static final int FRAMES_PER_TURN = 20;
@@ -36,13 +36,15 @@ final class SimLink extends SimPart
     private static final double NOTICED_AT_ONCE = 0.3;
 
     private final ClientHeaderDecoder header = new ClientHeaderDecoder();
-    private final SimClientService member;
+    private final ClientSide member;
     final long connectionId;
     private final ClientChecker checker;
     private final SimStream requests;
     private final SimStream answers;
     private final SimStream commands;
     private final List<SimStream> streams;
+    /** Whether acknowledgements of commands are lost, while all else arrives. */
+    boolean isDeaf;
     private boolean isClientThere = true;
     private boolean isCalm;
     private boolean isCut;
@@ -54,7 +56,7 @@ final class SimLink extends SimPart
     /** Wakes the client. Null if the client polls at its own pace; then only some requests wake the member. */
     private Runnable onArrival;
 
-    SimLink(final SimClients clients, final SimRandom random, final SimClientService member, final long connectionId)
+    SimLink(final SimClients clients, final SimRandom random, final ClientSide member, final long connectionId)
     {
         super(clients.options, clients.events, random);
         checker = clients.checker;
@@ -88,7 +90,7 @@ final class SimLink extends SimPart
         {
             return false;
         }
-        final long arrivesNs = send(requests, SimWire.join(head, headLength, body, bodyOffset, length));
+        final long arrivesNs = send(requests, SimStream.join(head, headLength, body, bodyOffset, length));
         if (length > 0)
         {
             member.requestBytes += length;
@@ -182,26 +184,27 @@ final class SimLink extends SimPart
         events.after(lingerNs(), this::breakOff);
     }
 
-    boolean isClientThere()
+    boolean isGone()
     {
-        return isClientThere;
+        return !isClientThere && !isConnected;
     }
 
     // The following methods are the member's end of the link.
 
-    /** Passes arrived requests to the member, until the member applies back-pressure. */
-    void pollRequests(final RequestAdapter adapter)
+    /** Passes arrived requests to the node, until it applies back-pressure, and returns their number. */
+    int pollRequests(final ControlledFrameHandler handler, final RequestAdapter adapter)
     {
-        for (int i = 0; i < FRAMES_PER_TURN && !isCut && isConnected; i++)
+        int count = 0;
+        for (; count < FRAMES_PER_TURN && !isCut && isConnected; count++)
         {
             final SimStream.Frame frame = requests.arrived(events.nowNs());
             final long acceptedBefore = adapter.count(FrameError.NONE);
-            if (frame == null || !adapter.onFrame(frame.bytes(), 0, frame.bytes().capacity()))
+            if (frame == null || !handler.onFrame(frame.bytes(), 0, frame.bytes().capacity()) || !member.isAlive())
             {
-                Violation.check(frame == null || !member.isNamedLog(), "isolation",
+                Violation.check(frame == null || !member.isNamedLog() || !member.isAlive(), "isolation",
                     "a named log left a frame of connection {} unread, which blocks the other logs on that stream",
                     connectionId);
-                return;
+                break;
             }
             requests.remove();
             checkAccepted(frame, adapter.count(FrameError.NONE) - acceptedBefore);
@@ -210,6 +213,7 @@ final class SimLink extends SimPart
                 member.onTaken(frame.bytes());
             }
         }
+        return count;
     }
 
     /** Called when the member crashes. A prefix of the frames that it sent may still arrive. */
@@ -334,41 +338,71 @@ final class SimLink extends SimPart
         return isCalm ? Math.min(delayNs, options.timing().heartbeatIntervalNs() / 2) : delayNs;
     }
 
-    /** The response streams that a member has opened to the client. Sending after they are closed is a violation. */
-    final class Responses
+    ResponseStream openAnswers()
     {
+        return new Responses(answers);
+    }
+
+    ResponseStream openCommands()
+    {
+        return new Responses(commands);
+    }
+
+    /** A stream that a member has opened to the client. Sending after it is closed is a violation. */
+    private final class Responses implements ResponseStream
+    {
+        private final SimStream stream;
         private boolean isClosed;
 
-        boolean sendAnswer(
+        Responses(final SimStream stream)
+        {
+            this.stream = stream;
+        }
+
+        @Override
+        public boolean offer(
             final DirectBuffer head, final int headLength, final DirectBuffer body, final int offset, final int length)
-        {
-            return send(answers, SimWire.join(head, headLength, body, offset, length));
-        }
-
-        boolean sendCommands(
-            final DirectBuffer head, final int headLength, final DirectBuffer body, final int offset, final int length)
-        {
-            return send(commands, SimWire.join(head, headLength, body, offset, length));
-        }
-
-        void close()
-        {
-            isClosed = true;
-        }
-
-        private boolean send(final SimStream stream, final byte[] frame)
         {
             Violation.check(!isClosed, "B2", "a frame was sent on connection {} after it was closed", connectionId);
-            if (!isConnected || stream.isFull() || drawBackPressure())
+            if (!isConnected || !member.isAlive() || stream.isFull() || drawBackPressure())
             {
                 return false;
             }
-            final long arrivesNs = SimLink.this.send(stream, frame);
+            if (isDeaf && stream == answers && header.wrap(head, 0).templateId() == AcksDecoder.TEMPLATE_ID)
+            {
+                return true;
+            }
+            final long arrivesNs = send(stream, SimStream.join(head, headLength, body, offset, length));
             if (onArrival != null)
             {
                 events.after(arrivesNs - events.nowNs(), onArrival);
             }
             return true;
+        }
+
+        @Override
+        public boolean offerPaced(
+            final DirectBuffer head, final int headLength, final DirectBuffer body, final int offset, final int length)
+        {
+            return offer(head, headLength, body, offset, length);
+        }
+
+        @Override
+        public boolean isConnected()
+        {
+            return isConnected;
+        }
+
+        @Override
+        public boolean isFailed()
+        {
+            return false;
+        }
+
+        @Override
+        public void close()
+        {
+            isClosed = true;
         }
     }
 }

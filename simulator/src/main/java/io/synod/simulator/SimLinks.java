@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 
 import io.synod.client.MemberLinks;
 import io.synod.client.Members;
+import io.synod.transport.client.ClientIdentity;
 import io.synod.transport.client.CommandsAdapter;
 import io.synod.transport.client.CommandsInbox;
 import io.synod.transport.client.ReplyAdapter;
@@ -27,6 +28,7 @@ final class SimLinks implements MemberLinks
     private static final int CREDIT_WINDOW = 1024;
 
     private final long connectionId;
+    private final ClientIdentity identity;
     private final boolean isNamedLog;
     private final int[] memberIds;
     private final List<SimLink> links = new ArrayList<>();
@@ -38,15 +40,16 @@ final class SimLinks implements MemberLinks
     {
         final List<SimMember> members = clients.cluster.members;
         this.connectionId = connectionId;
-        isNamedLog = members.get(0).clientSide.isNamedLog();
+        identity = members.get(0).clientSide.identity;
+        isNamedLog = identity.groupId() != 0;
         memberIds = IntStream.range(0, members.size()).toArray();
         for (int i = 0; i < memberIds.length; i++)
         {
-            final SimClientService side = members.get(i).clientSide;
+            final ClientSide side = members.get(i).clientSide;
             final SimLink link = new SimLink(clients, random, side, connectionId);
             side.attach(link);
             links.add(link);
-            outboxes.add(new RequestEncoder(SimLink.IDENTITY, i, connectionId, link::sendRequest));
+            outboxes.add(new RequestEncoder(identity, i, connectionId, link::sendRequest));
         }
     }
 
@@ -95,17 +98,18 @@ final class SimLinks implements MemberLinks
     @Override
     public boolean sendConnect(final int memberId)
     {
-        return outboxes.get(memberId).sendConnect((int)connectionId, 1, "aeron:udp?endpoint=localhost:1");
+        return outboxes.get(memberId)
+            .sendConnect((int)connectionId, (int)connectionId, "aeron:udp?endpoint=localhost:1");
     }
 
     void deliverRepliesTo(final ReplyInbox inbox)
     {
-        replies = new ReplyAdapter(SimLink.IDENTITY, connectionId, inbox);
+        replies = new ReplyAdapter(identity, connectionId, inbox);
     }
 
     void deliverCommandsTo(final CommandsInbox inbox)
     {
-        commands = new CommandsAdapter(SimLink.IDENTITY, connectionId, inbox);
+        commands = new CommandsAdapter(identity, connectionId, inbox);
     }
 
     SimLink link(final int memberId)

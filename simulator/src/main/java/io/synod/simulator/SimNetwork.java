@@ -47,15 +47,6 @@ final class SimNetwork extends SimPart
         Arrays.stream(isUp).forEach(links -> Arrays.fill(links, true));
     }
 
-    /** Creates the network of one of several logs. Its links are cut and healed with those of {@code shared}. */
-    SimNetwork(final SimOptions options, final SimNetwork shared, final Receiver receiver)
-    {
-        super(options, shared.events, new SimRandom(options.seed(), "network"));
-        this.receiver = receiver;
-        isUp = shared.isUp;
-        isMeasured = true;
-    }
-
     /** Sends a frame, or returns false to signal back-pressure. */
     boolean send(final int from, final int to, final byte[] frame)
     {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import java.nio.file.FileSystem;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -9,106 +10,150 @@ import java.util.TreeMap;
 
 import org.agrona.DirectBuffer;
 
-import io.synod.logs.SleepingReplicas;
-import io.synod.protocol.MemberSet;
-import io.synod.transport.aeron.Sleeper;
+import io.synod.journal.Durability;
+import io.synod.journal.StorageFault;
+import io.synod.member.config.StartRules;
+import io.synod.member.peers.DataVolume;
+import io.synod.protocol.ConfigException;
+import io.synod.protocol.HistoryFault;
 
-/**
- * A simulated process that runs members of several logs, with the production scheduler and pulses (heartbeats that
- * cover all logs). The members share the node's clock, disk, pauses and crashes. Each member can also stop alone.
- */
+/** A simulated machine: its clocks, its disks, and the process that runs on it, with its pauses and crashes. */
 final class SimNode extends SimPart implements LogClient.Owner
 {
-    private static final long CLUSTER_ID = 7;
-    /** Disables the scheduler's periodic visit to all replicas, which would hide a missed wake-up. */
-    private static final long SWEEP_NS = 1L << 50;
-    /** The limit on concurrent campaigns. It is lower than the number of logs, so that runs reach it. */
-    private static final int CAMPAIGNS = 2;
-    private static final int STEPS_AT_ONCE = 3;
+    /** The chance that a frame waits for others, so that one duty cycle reads several. */
+    private static final double BATCH_CHANCE = 0.1;
+    private static final int TICKS_PER_OBSERVATION = 4;
 
     final int memberId;
-    /** The disk with the shared write-ahead file; null if each journal is synced separately. */
-    final NodeDisk disk;
+    final SimNodes nodes;
     final SimClock clock;
-    private final SimWire wire;
-    private final SimNodes nodes;
-    private final Queue<Runnable> waiting = new ArrayDeque<>();
-    /** Null while the node is down. */
-    private SleepingReplicas replicas;
-    /** Runs the catalog's agent in this process; null in runs without a catalog. */
+    final CrashPoint crashPoint = new CrashPoint();
+    final SimEnvironment disks;
+    /** By log id, the members that the run has placed here. Empty if a catalog places them. */
+    final Map<Integer, SimMember> placed = new TreeMap<>();
+    /** Null in runs without a catalog. */
     CatalogNode catalogNode;
+    /** Null while the node is down. */
+    RunningNode running;
+    /** This and the next two are options of the next start. */
+    long configuredMembers;
+    StartRules startRules = StartRules.DEFAULT;
+    DataVolume volume = DataVolume.UNKNOWN;
+    boolean isOlderRelease;
+    /** The command that this node named when it last reported different states. */
+    long divergedAt;
+    /** The peers that get no heartbeats from this node, but all else. */
+    long unheardBy;
+    boolean isMended;
+    private final Queue<Runnable> waiting = new ArrayDeque<>();
     private long crashes;
     private long pausedUntilNs;
+    private long ticks;
+    private boolean isRoundDue;
 
-    SimNode(final SimNodes nodes, final SimOptions options, final int memberId, final boolean hasWriteAhead)
+    SimNode(final SimNodes nodes, final SimOptions options, final int memberId, final FileSystem files)
     {
         super(options, nodes.events, new SimRandom(options.seed(), "node" + memberId));
         this.memberId = memberId;
         this.nodes = nodes;
-        wire = new SimWire(memberId, nodes.network, nodes.trace);
+        configuredMembers = options.membership().members();
         clock = new SimClock(options, events, random);
-        disk = hasWriteAhead ? new NodeDisk(memberId, options, events, this::fail) : null;
-        start();
-        tick();
+        disks = new SimEnvironment(this, files);
     }
 
-    List<SimMember> members()
-    {
-        return nodes.logs.stream().map(log -> log.member(memberId)).toList();
-    }
-
+    /** Starts the process, unless it runs, or has no directory that it could use. */
     void start()
     {
-        if (replicas == null)
+        if (isAlive())
         {
-            replicas = new SleepingReplicas(
-                new SleepingReplicas.Node(CLUSTER_ID, memberId, options.timing(), random.nextLong(), CAMPAIGNS, wire),
-                new Sleeper(), SWEEP_NS);
-            pausedUntilNs = 0;
-            if (disk == null || disk.open(journals()))
+            return;
+        }
+        placed.values().forEach(SimMember::prepareDirectory);
+        final SimDisk mainDisk = disks.find(0);
+        if (mainDisk == null || mainDisk.isRetired)
+        {
+            return;
+        }
+        if (!isMended && random.chance(options.crashInside() / 8))
+        {
+            crashPoint.arm(random.between(1, 30));
+        }
+        pausedUntilNs = 0;
+        nodes.network.onStartOrCrash(memberId, true);
+        running = new RunningNode(this, mainDisk, placed.isEmpty() ? null : placed.get(0).cluster.application);
+        scheduleTick(crashes);
+        step(running::start, false);
+    }
+
+    void startNamedLogs()
+    {
+        if (catalogNode == null)
+        {
+            running.manager().start(replica -> null);
+        }
+        else
+        {
+            catalogNode.onStart();
+        }
+    }
+
+    /** Runs code of the process, which may crash in it. */
+    private void step(final Runnable action, final boolean isStarted)
+    {
+        try
+        {
+            action.run();
+            running.throwIfFailed();
+        }
+        catch (final CrashNow | StorageFault | ConfigException | HistoryFault fault)
+        {
+            if (!crashPoint.isReached())
             {
-                if (catalogNode != null)
-                {
-                    catalogNode.onStart();
-                }
-                run();
-                members().forEach(SimMember::start);
+                running.mainDisk.judge(fault, isStarted);
+            }
+            crash(random.exponential(
+                isStarted ? options.timing().leaderTimeoutNs() : options.timing().heartbeatIntervalNs()));
+        }
+    }
+
+    /** Restarts a named replica that has stopped, as an operator would. With a catalog, that is the agent's job. */
+    void onReplicaFault(final int logId, final Throwable fault, final boolean hasTakenPart)
+    {
+        final SimDisk disk = disks.find(logId);
+        if (!(fault instanceof CrashNow))
+        {
+            (disk == null ? running.mainDisk : disk).judge(fault, hasTakenPart);
+            if (catalogNode == null)
+            {
+                placed.get(logId).startAfter(random.exponential(options.timing().leaderTimeoutNs()));
             }
         }
     }
 
-    private Map<Integer, SimDisk> journals()
-    {
-        final Map<Integer, SimDisk> journals = new TreeMap<>();
-        members().stream().filter(member -> member.logId != 0 && !member.origin.isAbsent())
-            .forEach(member -> journals.put(member.logId, member.disk));
-        return journals;
-    }
-
-    void fail()
-    {
-        crash(random.exponential(options.timing().leaderTimeoutNs()));
-    }
-
-    void shutDown()
-    {
-        crash(0);
-        crashes++;
-    }
-
+    /** Crashes the process, and often the machine, which then loses a random part of its unsynced data. */
     void crash(final long downNs)
     {
-        if (replicas == null)
+        crash(downNs, options.disks().durability() == Durability.FLUSHED && random.chance(0.7));
+    }
+
+    void crash(final long downNs, final boolean isPowerLost)
+    {
+        if (!isAlive())
         {
             return;
         }
-        replicas = null;
+        final RunningNode crashed = running;
+        running = null;
+        isRoundDue = false;
         waiting.clear();
-        if (disk != null)
+        crashPoint.disarm();
+        disks.onCrash();
+        nodes.network.onStartOrCrash(memberId, false);
+        crashed.onCrash();
+        if (isPowerLost)
         {
-            disk.crash();
+            disks.all().forEach(SimDisk::losePower);
         }
-        members().forEach(member -> member.crash(0));
         if (catalogNode != null)
         {
             catalogNode.onCrash();
@@ -123,6 +168,13 @@ final class SimNode extends SimPart implements LogClient.Owner
         });
     }
 
+    /** Crashes the process, and does not restart it. */
+    void shutDown()
+    {
+        crash(0);
+        crashes++;
+    }
+
     void pause(final long durationNs)
     {
         pausedUntilNs = events.nowNs() + durationNs;
@@ -132,11 +184,10 @@ final class SimNode extends SimPart implements LogClient.Owner
 
     void mend()
     {
-        if (disk != null)
-        {
-            disk.mend();
-        }
+        isMended = true;
         pausedUntilNs = 0;
+        crashPoint.disarm();
+        List.copyOf(disks.all()).forEach(SimDisk::mend);
         start();
         resume();
     }
@@ -145,56 +196,88 @@ final class SimNode extends SimPart implements LogClient.Owner
     {
         while (isAlive() && !isPaused() && !waiting.isEmpty())
         {
-            input(waiting.remove());
+            waiting.remove().run();
         }
     }
 
-    private void tick()
+    private void scheduleTick(final long life)
     {
-        final long intervalNs = options.timing().heartbeatIntervalNs() / 4;
+        final long intervalNs = options.timing().heartbeatIntervalNs() / (nodes.hasNamedLogs ? 4 : 3);
         events.after(random.between(intervalNs / 2, intervalNs), () ->
         {
-            tick();
-            if (isAlive() && !isPaused())
+            if (crashes == life)
             {
-                run();
+                scheduleTick(life);
+                if (!isPaused())
+                {
+                    input(this::tick);
+                }
             }
         });
     }
 
-    void onPulseFrame(final DirectBuffer frame, final int length)
+    private void tick()
     {
-        input(() -> replicas.onPulseFrame(frame, 0, length));
+        if (++ticks % TICKS_PER_OBSERVATION == 0)
+        {
+            running.core.tick();
+        }
+        if (catalogNode != null)
+        {
+            catalogNode.tick();
+            disks.tick();
+        }
     }
 
-    void input(final Runnable input)
+    void onFrame(final DirectBuffer frame)
     {
         if (isAlive() && isPaused())
         {
-            waiting.add(input);
+            waiting.add(() -> onFrame(frame));
         }
         else if (isAlive())
         {
-            input.run();
-            if (!random.chance(0.1))
+            running.transport.arrived.add(frame);
+            if (random.chance(BATCH_CHANCE))
             {
-                run();
+                wakeSoon();
+            }
+            else
+            {
+                input(() -> {});
             }
         }
     }
 
-    private void run()
+    /** Runs an action in the process, and then gives its threads a turn. In a pause, the action waits. */
+    void input(final Runnable action)
     {
-        int steps = 0;
-        while (steps < STEPS_AT_ONCE && isAlive() && replicas.work(peers(), clock.localNs()) > 0)
+        if (isAlive() && isPaused())
         {
-            steps++;
+            waiting.add(() -> input(action));
+        }
+        else if (isAlive())
+        {
+            step(() -> work(action), true);
         }
     }
 
-    private long peers()
+    private void work(final Runnable action)
     {
-        return catalogNode == null ? MemberSet.ofFirst(options.memberCount()) : catalogNode.peers();
+        action.run();
+        if (running.work())
+        {
+            wakeSoon();
+        }
+    }
+
+    private void wakeSoon()
+    {
+        if (!isRoundDue)
+        {
+            isRoundDue = true;
+            after(random.exponential(options.delayNs() / 4), () -> input(() -> isRoundDue = false));
+        }
     }
 
     @Override
@@ -214,14 +297,15 @@ final class SimNode extends SimPart implements LogClient.Owner
         });
     }
 
-    SleepingReplicas replicas()
+    /** The members that run now. */
+    List<SimMember> members()
     {
-        return replicas;
+        return isAlive() ? running.members : List.of();
     }
 
     boolean isAlive()
     {
-        return replicas != null;
+        return running != null;
     }
 
     boolean isPaused()

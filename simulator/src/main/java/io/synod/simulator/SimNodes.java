@@ -1,57 +1,83 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import java.nio.file.FileSystem;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
+import com.google.common.jimfs.Configuration;
+import com.google.common.jimfs.Jimfs;
+
 /**
- * The simulated nodes of a run with several logs, each of which is a {@link SimCluster}. The logs share virtual time,
- * the state of the links, and each node's clock, disk and crashes. {@link WholeNodes} adds a catalog that places the
- * logs on the nodes.
+ * The machines of a run and their network. Each log on them is a {@link SimCluster}. A run either places its logs
+ * itself, or lets a catalog do that: see {@link WholeNodes}.
  */
 final class SimNodes
 {
+    private static final Configuration FILES = Configuration.unix().toBuilder()
+        .setAttributeViews("basic", "owner", "posix", "unix").setWorkingDirectory("/").setBlockSize(512)
+        .setFileTimeSource(() -> FileTime.fromMillis(0)).build();
+
     final EventQueue events;
-    /** Carries the heartbeats between nodes. Cutting one of its links cuts that link for all logs. */
     final SimNetwork network;
     final Trace trace;
+    final boolean hasNamedLogs;
     final List<SimNode> all = new ArrayList<>();
     final List<SimCluster> logs = new ArrayList<>();
-    /** Null if replicas use their wall clocks unchecked. Set this before adding logs. */
+    /** Null unless the run checks the leaders' time. */
     WrongClocks clocks;
+    private int incarnations;
+    private long connections;
 
-    /** Starts the nodes. Without a write-ahead file, each member syncs its own journal and can crash alone. */
-    SimNodes(final SimOptions options, final EventQueue events, final boolean hasWriteAhead)
+    /** Creates machines with empty disks. */
+    SimNodes(final SimOptions options, final EventQueue events, final Trace trace, final boolean hasNamedLogs)
     {
         this.events = events;
-        trace = new Trace(events, null);
-        network = new SimNetwork(options, events, (to, frame, length) -> all.get(to).onPulseFrame(frame, length));
+        this.trace = trace;
+        this.hasNamedLogs = hasNamedLogs;
+        network = new SimNetwork(options, events, (to, frame, length) -> all.get(to).onFrame(frame));
+        if (hasNamedLogs)
+        {
+            network.measure();
+        }
+        final FileSystem files = Jimfs.newFileSystem(FILES);
         for (int i = 0; i < options.memberCount(); i++)
         {
-            all.add(new SimNode(this, options, i, hasWriteAhead));
+            all.add(new SimNode(this, options, i, files));
         }
     }
 
+    /** Creates machines for named logs. */
+    SimNodes(final SimOptions options, final EventQueue events)
+    {
+        this(options, events, new Trace(events, null), true);
+    }
+
     /**
-     * Adds a log.
+     * Adds a log. A run without a catalog adds all of its logs, and then starts the nodes.
      *
-     * @param machines  null if the log has no state machine.
-     * @param afterStep see {@link SimCluster#afterStep}.
-     * @param lines     receives the trace; may be null.
+     * @param machines null if the log has no state machine.
+     * @param lines receives the trace; may be null.
      */
     SimCluster addLog(
-        final int logId,
-        final SimOptions options,
-        final MachineSource machines,
-        final Consumer<SimMember> afterStep,
-        final Consumer<String> lines)
+        final int logId, final SimOptions options, final MachineSource machines, final Consumer<String> lines)
     {
-        final SimCluster log = new SimCluster(options, machines, this, logId, afterStep,
+        final SimCluster log = new SimCluster(options, machines, this, logId,
             lines == null ? null : line -> lines.accept("{\"log\":" + logId + "," + line.substring(1)));
         logs.add(log);
-        log.members.stream().filter(SimMember::sharesDisk).forEach(SimMember::start);
         return log;
+    }
+
+    int newIncarnation()
+    {
+        return ++incarnations;
+    }
+
+    long newConnectionId()
+    {
+        return ++connections;
     }
 
     SimReport report(final long seed, final String failure)

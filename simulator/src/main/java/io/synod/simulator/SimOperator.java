@@ -219,7 +219,7 @@ final class SimOperator
         }
     }
 
-    private void propose(final SimMember leader, final long voters, final long learners, final int choice)
+    void propose(final SimMember leader, final long voters, final long learners, final int choice)
     {
         final CurrentMembership membership = leader.replica().view().currentMembership();
         final int count = MemberSet.size(voters);
@@ -236,6 +236,6 @@ final class SimOperator
             digests[id] = MemberOrigin.digestOf(id, MemberSet.contains(waiting, id) ? incarnation + 1 : incarnation);
         }
         final Membership next = new Membership(membership.epoch() + 1, voters, learners, quorum);
-        leader.input(() -> leader.replica().changeMembership(Memberships.describe(next, digests)));
+        leader.input(() -> leader.replica().changeMembership(cluster.encode(next, digests)));
     }
 }

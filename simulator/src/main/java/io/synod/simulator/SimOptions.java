@@ -106,6 +106,13 @@ public record SimOptions(
             crashes, linkChanges, otherFaults, campaigns, maxClockRate, crashInside, newDisks, hasTimeServer);
     }
 
+    /** Returns a copy in which a time server keeps all clocks right. */
+    SimOptions withTimeServer()
+    {
+        return new SimOptions(seed, membership, timing, limits, safetyNs, loss, copies, backPressure, delayNs,
+            heavyTail, diskNs, clients, crashes, linkChanges, otherFaults, campaigns, 1, crashInside, disks, true);
+    }
+
     /**
      * Returns a copy for one of several logs on the same nodes, with its own clients and seed. The seed differs only in
      * its high bits, so that conditions such as {@code seed % 4} select the same features.

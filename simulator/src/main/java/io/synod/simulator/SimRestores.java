@@ -64,7 +64,7 @@ final class SimRestores
         {
             digests[member.memberId] = MemberOrigin.digestOf(member.memberId, member.origin.incarnation() + 1);
         }
-        final DirectBuffer description = Memberships.describe(
+        final DirectBuffer description = cluster.encode(
             new Membership(summary.epoch(), first.voters(), first.learners(), first.quorum()), digests);
         final List<MemberOrigin> origins = cluster.members.stream()
             .map(old -> new MemberOrigin(old.memberId, old.origin.incarnation() + 1, description, Slot.NONE, backup))

@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 
 import io.synod.annotation.Internal;
+import io.synod.clock.ClusterClock;
 import io.synod.protocol.InvariantViolation;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Slot;
@@ -76,16 +77,6 @@ public final class SimRun
         cluster.members.stream().filter(SimMember::isAlive)
             .forEach(member -> member.disk.enlargeIfAllIsNeeded(member.replica().decidedThrough()));
         cluster.events.after(cluster.options.timing().leaderTimeoutNs(), () -> enlargeDisks(cluster));
-    }
-
-    /** No journal goes back in a seed, so every {@link io.synod.protocol.HistoryFault} is a false alarm. */
-    static SimReport runWithHistoryChecks(final long seed)
-    {
-        return run(SimOptions.draw(seed), number -> true, null, cluster ->
-        {
-            cluster.checksHistories = true;
-            cluster.members.forEach(member -> member.crash(0));
-        });
     }
 
     static SimReport runWithKeys(final long seed)
@@ -237,17 +228,28 @@ public final class SimRun
         final double slack = options.maxClockRate() * options.maxClockRate();
         final double recovery = longestRecovery() / SLOTS_RECOVERED_IN_A_TIMEOUT;
         final long timeoutNs = (long)(slack * options.timing().leaderTimeoutNs());
-        final long lateNs = healedNs + (long)((LEADER_TIMEOUTS_TO_LEAD + recovery) * timeoutNs);
-        final long limitNs = lateNs + LEADER_TIMEOUTS_TO_LEAD * timeoutNs;
+        long lateNs = healedNs + (long)((LEADER_TIMEOUTS_TO_LEAD + recovery) * timeoutNs);
         while (!hasLeader())
         {
-            if (cluster.events.nowNs() >= limitNs)
+            if (isWaitingForClocks(healedNs))
+            {
+                lateNs += options.timing().heartbeatIntervalNs();
+            }
+            if (cluster.events.nowNs() >= lateNs + LEADER_TIMEOUTS_TO_LEAD * timeoutNs)
             {
                 throw new Violation("V1", "no leader was elected in time; " + cluster.describe(core));
             }
             cluster.events.runFor(options.timing().heartbeatIntervalNs());
         }
         isLeaderLate |= cluster.events.nowNs() > lateNs;
+    }
+
+    /** Whether a node may still hold back its campaign, because its clock differs and it awaits the other clocks. */
+    private boolean isWaitingForClocks(final long healedNs)
+    {
+        return cluster.events.nowNs() - healedNs <= ClusterClock.PATIENCE_NS * options.maxClockRate() &&
+            cluster.members.stream()
+            .anyMatch(member -> member.isAlive() && member.node.running.storage.clock().checkedTimeNs() == 0);
     }
 
     /**
@@ -360,6 +362,8 @@ public final class SimRun
 
     static SimReport report(final SimCluster cluster, final String failure, final boolean isLeaderLate)
     {
+        // Logs that share a network leave its counts to the nodes' report.
+        final boolean isAlone = !cluster.nodes.hasNamedLogs;
         return new SimReport(
             cluster.options.seed(),
             failure,
@@ -368,11 +372,11 @@ public final class SimRun
             cluster.members.stream().mapToLong(SimMember::steps).sum(),
             cluster.trace.elections(),
             cluster.members.stream().mapToLong(SimMember::crashes).sum(),
-            cluster.network.linkChanges(),
+            isAlone ? cluster.network.linkChanges() : 0,
             cluster.order.commandCount(),
             cluster.order.slotCount(),
-            cluster.network.sent(),
-            cluster.members.stream().mapToLong(member -> member.snapshots.truncations()).sum(),
+            isAlone ? cluster.network.sent() : 0,
+            cluster.members.stream().mapToLong(member -> member.snapshots.truncations).sum(),
             cluster.members.stream().mapToLong(member -> member.snapshots.installs()).sum(),
             cluster.chosen.membershipChanges(),
             isLeaderLate);

@@ -36,6 +36,16 @@ final class SimStream
         return inFlight.size() >= capacity;
     }
 
+    /** Copies the two parts of a frame into one array. */
+    static byte[] join(
+        final DirectBuffer head, final int headLength, final DirectBuffer body, final int offset, final int length)
+    {
+        final byte[] frame = new byte[headLength + length];
+        head.getBytes(0, frame, 0, headLength);
+        body.getBytes(offset, frame, headLength, length);
+        return frame;
+    }
+
     /** Sends a frame and returns its arrival time. The stream must not be full. */
     long send(final byte[] bytes, final long arrivesNs)
     {

@@ -4,6 +4,7 @@ package io.synod.simulator;
 import io.synod.logs.SleepingReplicas;
 import io.synod.logs.SleepingTask;
 import io.synod.replica.Replica;
+import io.synod.simulator.check.Violation;
 
 /**
  * Starves nodes with hundreds of logs of CPU time, as a container's quota does. Their sleeping logs must keep their
@@ -17,19 +18,21 @@ record Starvation(SimOptions options, SimNodes nodes, SimRandom random)
     private static final long AFTERMATH_NS = 24_000_000_000L;
 
     /** Call this when all logs sleep. It leaves the first node down. */
-    void run(final IdleChecks checks)
+    void run(final IdleChecks checks, final SimCluster main)
     {
         for (final SimNode node : nodes.all)
         {
             for (int logId = nodes.logs.size() + 1; logId <= LOGS; logId++)
             {
-                new EmptyLog(node.replicas(), logId).wake();
+                new EmptyLog(node.running.manager().router().replicas(), logId).wake();
             }
         }
         nodes.events.runFor(options.timing().leaderTimeoutNs());
 
+        final long elections = main.trace.elections();
         checks.keepLeaders(() -> nodes.events.runFor(nodes.all.stream().mapToLong(this::planPauses).max().orElse(0)));
 
+        Violation.check(main.trace.elections() == elections, "V12", "the main log lost its leader in an overload");
         nodes.events.runFor((long)(AFTERMATH_NS * options.maxClockRate()));
         nodes.all.get(0).shutDown();
         checks.awaitNotice(0);

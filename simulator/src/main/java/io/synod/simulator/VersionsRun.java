@@ -136,7 +136,7 @@ public final class VersionsRun
         machines.ordered = version;
         await("U3", "an operator cannot activate version " + version, () ->
         {
-            cluster.leader().ifPresent(leader -> leader.input(leader.clientSide::activateVersions));
+            cluster.leader().ifPresent(leader -> leader.input(leader.parts.services::activateVersions));
             return machines.activated == version;
         });
         // Let the order expire, so that it does not apply to the next version.

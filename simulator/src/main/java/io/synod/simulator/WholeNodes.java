@@ -3,6 +3,8 @@ package io.synod.simulator;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -15,8 +17,10 @@ import java.util.stream.IntStream;
 import io.synod.LogInfo;
 import io.synod.ReplicatedStateMachine;
 import io.synod.annotation.Internal;
+import io.synod.backup.RestoreMark;
 import io.synod.catalog.Catalog;
 import io.synod.catalog.CatalogEntry;
+import io.synod.member.membership.KnownMembers;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Slot;
 import io.synod.quorum.CurrentMembership;
@@ -58,7 +62,8 @@ public final class WholeNodes
      * recovered.
      */
     private final Map<Integer, SimCluster> logs = new TreeMap<>();
-    private int incarnations;
+    /** All clusters that have existed, by log id and formation. */
+    private final Map<List<Long>, SimCluster> formations = new HashMap<>();
 
     /**
      * Starts the nodes. They bootstrap the main log at once, and the catalog soon after.
@@ -73,65 +78,71 @@ public final class WholeNodes
         final Function<LogInfo, MachineSource> sources,
         final Consumer<String> lines)
     {
+        this(seed, settings, events, sources, lines, MemberSet.ofFirst(settings.nodes()));
+    }
+
+    /** Starts only some of the founders. */
+    WholeNodes(
+        final long seed,
+        final NodeSettings settings,
+        final EventQueue events,
+        final Function<LogInfo, MachineSource> sources,
+        final Consumer<String> lines,
+        final long started)
+    {
         this.settings = settings;
         this.events = events;
         this.sources = sources;
         this.lines = lines;
         random = new SimRandom(seed, "whole nodes");
         options = settings.draw(random);
-        nodes = new SimNodes(options, events, true);
+        nodes = new SimNodes(options, events);
         nodes.all.forEach(node -> machines.add(new CatalogNode(this, node)));
-        machines.forEach(machine -> machine.install(MemberSet.ofFirst(settings.nodes())));
-    }
-
-    int newIncarnation()
-    {
-        return ++incarnations;
+        machines.stream().filter(machine -> MemberSet.contains(started, machine.id))
+            .forEach(machine -> machine.install(MemberSet.ofFirst(settings.nodes())));
     }
 
     /**
-     * Creates the cluster of a log whose initial members have found each other. The caller then adds these members to
-     * it. {@code entry} is null for the main log.
+     * Returns the cluster that a new directory belongs to. The first directory of a formation creates it.
+     *
+     * @param survivor the cluster whose entries the directory has, if it was restored. That one keeps running until
+     *     its replicas are retired.
      */
-    SimCluster form(final int logId, final CatalogEntry entry, final CurrentMembership founders)
+    SimCluster clusterOf(final int logId, final KnownMembers initial, final SimDisk disk, final SimCluster survivor)
     {
-        final SimCluster log = addLog(logId, entry);
-        log.chosen.restore(Slot.NONE, founders);
-        logs.put(logId, log);
-        checker.onFormed(logId, log, founders);
-        return log;
+        return formations.computeIfAbsent(List.of((long)logId, initial.formation()), key ->
+        {
+            final SimCluster log = addLog(logId);
+            final CurrentMembership founders = initial.newMembership();
+            final long nextSlot = RestoreMark.read(disk.node.disks.directoryOf(logId)).nextSlot();
+            if (nextSlot == Slot.NONE)
+            {
+                log.chosen.restore(Slot.NONE, founders);
+                checker.onFormed(logId, log, founders);
+            }
+            else
+            {
+                log.continueFrom(survivor, disk.memory().records(), nextSlot - 1, founders);
+            }
+            if (nextSlot == Slot.NONE || checker.onContinued(logId, log, founders))
+            {
+                logs.put(logId, log);
+            }
+            return log;
+        });
     }
 
-    /**
-     * Creates a new cluster for a recovered log, with the old cluster's entries through {@code lastSlot}. The old
-     * cluster keeps running until its replicas are retired.
-     */
-    SimCluster continueLog(
-        final CatalogEntry entry, final SimCluster old, final long lastSlot, final CurrentMembership founder)
+    MachineSource sourceOf(final int logId)
     {
-        final SimCluster log = addLog(entry.id(), entry);
-        log.chosen.copy(old.chosen);
-        log.chosen.restore(lastSlot, founder);
-        log.order.copy(old.order);
-        log.order.restore(lastSlot);
-        if (checker.onContinued(entry.id(), log, founder))
-        {
-            logs.put(entry.id(), log);
-        }
-        return log;
+        return logId == MAIN_LOG ? null :
+            logId == Catalog.ID ? new CatalogMachines() : sources.apply(checker.everListed.get(logId).info());
     }
 
-    private SimCluster addLog(final int logId, final CatalogEntry entry)
+    private SimCluster addLog(final int logId)
     {
-        final MachineSource source =
-            logId == MAIN_LOG ? null : logId == Catalog.ID ? new CatalogMachines() : sources.apply(entry.info());
-        final SimCluster log = nodes.addLog(logId, NodeSettings.ofLog(options, logId, entry), source,
-            member -> machines.get(member.memberId).afterStep(logId), lines);
-        if (isHealed)
-        {
-            calm(log);
-        }
-        else if (logId != MAIN_LOG)
+        final CatalogEntry entry = logId == Catalog.ID ? new Catalog().entry(logId) : checker.everListed.get(logId);
+        final SimCluster log = nodes.addLog(logId, NodeSettings.ofLog(options, logId, entry), sourceOf(logId), lines);
+        if (isHealed || logId != MAIN_LOG)
         {
             // Stop the log's built-in clients, whose subscribers keep saving their positions, so that the log would
             // never become idle.
@@ -150,15 +161,6 @@ public final class WholeNodes
     Membership membership()
     {
         return logs.containsKey(MAIN_LOG) ? log(MAIN_LOG).chosen.membership() : Membership.ofVoters(settings.nodes());
-    }
-
-    /**
-     * Returns a log's replica on node {@code to}; null if that node has none, is down, or cannot be reached from node
-     * {@code from}.
-     */
-    CatalogReplica reach(final int from, final int to, final int logId)
-    {
-        return nodes.all.get(to).isAlive() && isLinked(from, to) ? machines.get(to).directories.get(logId) : null;
     }
 
     boolean isLinked(final int from, final int to)
@@ -188,7 +190,7 @@ public final class WholeNodes
     /** Returns whether a node's replica of a log believes that it leads. */
     public boolean leads(final int logId, final int nodeId)
     {
-        return log(logId).member(nodeId).leads();
+        return logs.containsKey(logId) && log(logId).member(nodeId).leads();
     }
 
     /** Returns whether any replica of a log leads, and is in touch with a quorum. */
@@ -213,14 +215,8 @@ public final class WholeNodes
     {
         isHealed = true;
         nodes.network.calm(options.membership().members());
-        nodes.logs.forEach(this::calm);
+        nodes.logs.forEach(log -> log.clients.finish());
         machines.forEach(CatalogNode::mend);
-    }
-
-    private void calm(final SimCluster log)
-    {
-        log.network.calm(options.membership().members());
-        log.clients.finish();
     }
 
     /**
@@ -274,11 +270,13 @@ public final class WholeNodes
         }
         for (final CatalogNode node : machines)
         {
-            if (node.ids().size() != replicas[node.id] || node.ids().stream()
-                .anyMatch(id -> !node.directories.get(id).runsIn(log(id)) || !checker.entries.containsKey(id)) ||
-                !checker.entries.keySet().containsAll(node.salvage.leftovers()))
+            final List<Integer> ids = node.ids();
+            final Collection<Integer> leftovers =
+                node.isRunning() ? node.node.running.manager().salvage().leftovers() : List.of();
+            if (ids.size() != replicas[node.id] || !checker.entries.keySet().containsAll(leftovers) ||
+                !ids.stream().allMatch(id -> checker.entries.containsKey(id) && log(id).member(node.id).isAlive()))
             {
-                return "node " + node.id + " has the directories " + node.ids() + " and " + node.salvage.leftovers();
+                return "node " + node.id + " has the directories " + ids + " and " + leftovers;
             }
             // Spreading replicas over zones has priority over an even load.
             if (node.site == null && MemberSet.contains(voters, node.id) && couldRelieveAnother(node.id, replicas))
@@ -301,13 +299,13 @@ public final class WholeNodes
             entry.options().leader().orElse(MemberSet.NOBODY) != from));
     }
 
-    /** Each replica of the catalog gets its state machine from its node's agent. */
+    /** Limits how far each node's replica of the catalog applies its log. */
     private final class CatalogMachines implements MachineSource
     {
         @Override
         public ReplicatedStateMachine newMachine(final int memberId)
         {
-            return machines.get(memberId).newCatalog();
+            throw new UnsupportedOperationException("the agent creates it");
         }
 
         @Override

@@ -71,7 +71,7 @@ public final class WideAreaRun
         return SimRun.report(run.cluster, SimRun.failureOf(run::runPhases), false);
     }
 
-    private static SimOptions options(final long seed)
+    static SimOptions options(final long seed)
     {
         final SimRandom random = new SimRandom(seed, "options");
         final int maxCommandLength = random.pick(100, 2000, 8000, 30_000, 100_000);
@@ -88,6 +88,8 @@ public final class WideAreaRun
 
     private void runPhases()
     {
+        // Until two nodes have checked each other, they drop their frames, which are then sent twice.
+        cluster.clients.all.forEach(client -> client.pause(SECOND));
         awaitLeader();
         keepLeader(5 * SECOND);
         checkBytes();

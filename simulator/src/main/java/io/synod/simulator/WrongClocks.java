@@ -3,16 +3,11 @@ package io.synod.simulator;
 
 import java.util.concurrent.TimeUnit;
 
-import org.agrona.DirectBuffer;
-
 import io.synod.clock.ClusterClock;
-import io.synod.logs.SleepingReplicas;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Role;
 import io.synod.replica.Replica;
 import io.synod.simulator.check.Violation;
-import io.synod.transport.PeerAdapter;
-import io.synod.transport.PeerIdentity;
 
 /**
  * The wall clocks of {@link SimNodes}, a minority of which may be wrong, and the production {@link ClusterClock} of
@@ -36,10 +31,9 @@ final class WrongClocks
     {
         private long syncErrorNs;
         private long wrongByNs;
-        /** Identifies the process that {@link #clock} belongs to. */
-        private SleepingReplicas process;
-        private ClusterClock clock;
-        private long logTimeNs;
+        private /** Identifies the process that the next fields belong to. */
+        ClusterClock clock;
+        long logTimeNs;
         private boolean mayBeBehind;
     }
 
@@ -52,6 +46,7 @@ final class WrongClocks
         {
             all[i] = new Node();
             all[i].syncErrorNs = random.between(0L, MAX_SYNC_ERROR_NS);
+            set(i, 0);
         }
     }
 
@@ -70,6 +65,7 @@ final class WrongClocks
     void set(final int memberId, final long wrongByNs)
     {
         all[memberId].wrongByNs = wrongByNs;
+        nodes.all.get(memberId).clock.set(trueNs() + all[memberId].syncErrorNs + wrongByNs);
     }
 
     long wrongByNs(final int memberId)
@@ -77,44 +73,18 @@ final class WrongClocks
         return all[memberId].wrongByNs;
     }
 
-    ClusterClock clockOf(final int memberId)
+    /** Called after each step of a replica. */
+    void check(final SimMember member)
     {
-        final Node node = all[memberId];
-        final SimNode machine = nodes.all.get(memberId);
-        if (node.process != machine.replicas())
-        {
-            node.process = machine.replicas();
-            node.clock = new ClusterClock(
-                memberId, machine.clock::localNs, () -> trueNs() + node.syncErrorNs + node.wrongByNs);
-            node.logTimeNs = 0;
-        }
-        return node.clock;
-    }
-
-    void onStart(final SimMember member, final PeerIdentity identity, final PeerAdapter adapter)
-    {
-        final ClusterClock clock = clockOf(member.memberId);
-        member.snapshots.expireBy(clock, this::latestNs);
-        if (member.logId == 0)
-        {
-            clock.connect(member.replica().view(), identity, member.wire, adapter::versionOf);
-        }
-    }
-
-    void onFrame(final SimMember member, final DirectBuffer frame, final int length)
-    {
-        clockOf(member.memberId).onFrame(frame, 0, length);
-    }
-
-    /** Runs a replica's iteration as a node does. */
-    int work(final SimMember member)
-    {
-        final ClusterClock clock = clockOf(member.memberId);
+        final ClusterClock clock = member.node.running.storage.clock();
         final Replica replica = member.replica();
         final boolean hasClients = member.clientSide.connectionCount() > 0;
-        final long nowNs = member.clock.localNs();
-        final int workCount = clock.work(nowNs) + clock.run(replica, replica.view(), nowNs, hasClients);
         final Node node = all[member.memberId];
+        if (node.clock != clock)
+        {
+            node.clock = clock;
+            node.logTimeNs = 0;
+        }
         node.logTimeNs = Math.max(node.logTimeNs, replica.view().decidedTimeNs());
         node.mayBeBehind = clock.disputedMember() != MemberSet.NOBODY && (node.mayBeBehind || isUndecidable(node));
         if (replica.role() == Role.LEADER)
@@ -127,7 +97,6 @@ final class WrongClocks
                 "member {} leads log {} with a time that is too far behind: its error is {} ns", member.memberId,
                 member.logId, errorNs);
         }
-        return workCount;
     }
 
     /**

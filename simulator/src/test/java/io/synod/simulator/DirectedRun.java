@@ -31,8 +31,13 @@ final class DirectedRun
     DirectedRun(
         final long seed, final int voters, final Limits limits, final DiskOptions disks, final ClientOptions clients)
     {
-        cluster = new SimCluster(new SimOptions(seed, Membership.ofVoters(voters), Timing.defaults(), limits, 0, 0, 0,
-            0, MS, 0, MS / 2, clients, 0, 0, 0, 0, 1, 0, disks, false), null, null);
+        this(new SimOptions(seed, Membership.ofVoters(voters), Timing.defaults(), limits, 0, 0, 0,
+            0, MS, 0, MS / 2, clients, 0, 0, 0, 0, 1, 0, disks, false));
+    }
+
+    DirectedRun(final SimOptions options)
+    {
+        cluster = new SimCluster(options, null, null);
         cluster.network.measure();
     }
 

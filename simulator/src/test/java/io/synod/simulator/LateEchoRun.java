@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import io.synod.protocol.MemberSet;
+
 import static io.synod.simulator.DirectedRun.MS;
 import static io.synod.simulator.DirectedRun.NO_CLIENTS;
 
@@ -35,7 +37,7 @@ public final class LateEchoRun
         run.pass(20 * MS);
         candidate.pause(PAUSE_NS);
         run.pass(100 * MS);
-        run.cluster.network.set(voter.memberId, candidate.memberId, false);
+        voter.node.unheardBy = MemberSet.of(candidate.memberId);
         voter.crash(MS);
         run.pass(PAUSE_NS);
 

@@ -33,7 +33,7 @@ public final class OldSnapshotsRun
                 final SimClients clients = run.cluster.clients;
                 clients.add(new SimProducer(clients, new SimRandom(seed, "producer"), "producer", false));
                 final SimMember member = run.next(run.awaitLeader());
-                member.snapshots.loadAs(OldSnapshotsRun::withoutRuns);
+                member.snapshots.onLoad = state -> state == null ? null : withoutRuns(state);
                 for (int i = 0; i < RESTARTS; i++)
                 {
                     run.pass(300 * MS);

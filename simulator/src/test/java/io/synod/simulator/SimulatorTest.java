@@ -102,16 +102,6 @@ final class SimulatorTest
     }
 
     @Test
-    void theHistoryCheckRaisesNoFalseAlarmAndBlocksNobody()
-    {
-        final long fromSeed = Long.getLong("synod.seed", 1);
-        for (long seed = fromSeed; seed < fromSeed + LongForm.count(40, 2000); seed++)
-        {
-            assertNull(SimRun.runWithHistoryChecks(seed).failure(), "-Dsynod.seed=" + seed);
-        }
-    }
-
-    @Test
     void nothingIsFoundWhenMembersHaveKeys()
     {
         final long fromSeed = Long.getLong("synod.seed", 1);

@@ -15,7 +15,7 @@ public final class SnapshotRuns
     {
     }
 
-    private static DirectedRun cluster(final long seed)
+    static DirectedRun cluster(final long seed)
     {
         return new DirectedRun(seed, 3, DirectedRun.limits(64), DirectedRun.truncating(SEGMENT_LENGTH), NO_CLIENTS);
     }
@@ -36,7 +36,7 @@ public final class SnapshotRuns
         member.input(() -> member.disk.journal().dropThrough(slot));
     }
 
-    private static long firstSlot(final SimMember member)
+    static long firstSlot(final SimMember member)
     {
         return member.disk.journal().firstSlotKept();
     }

@@ -5,8 +5,10 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
@@ -29,6 +31,7 @@ public final class SnapshotDisk implements SnapshotStorage
     private final Map<String, SnapshotBlocks> names = new TreeMap<>();
     private final Map<String, SnapshotBlocks> durableNames = new TreeMap<>();
     private final Deque<Runnable> nameChanges = new ArrayDeque<>();
+    private final Set<SnapshotBlocks> reopened = new HashSet<>();
     private final RandomGenerator random;
     private final Runnable beforeOperation;
     private long capacity = Long.MAX_VALUE;
@@ -74,6 +77,7 @@ public final class SnapshotDisk implements SnapshotStorage
     public SnapshotFile open(final String name) throws IOException
     {
         beforeOperation.run();
+        reopened.add(find(name));
         return find(name);
     }
 
@@ -209,6 +213,12 @@ public final class SnapshotDisk implements SnapshotStorage
     public boolean isFlipped(final String name)
     {
         return names.containsKey(name) && names.get(name).isFlipped();
+    }
+
+    /** Whether a file has been opened again since it was created. */
+    public boolean isReopened(final String name)
+    {
+        return reopened.contains(names.get(name));
     }
 
     /** Whether {@link #flip} has damaged any existing file. */

@@ -59,7 +59,7 @@ public final class NodeCatalog implements AutoCloseable
         final NodeEnvironment environment = manager.context().node().environment();
         loop = environment.newLoop("synod-catalog-" + memberId, this::work, manager.context().nodeFaults());
         upkeptNs = environment.nanoTime();
-        imports = new ReplicaImports(manager.context().node(), manager.heap(), logs, id -> catalog().isDropped(id),
+        imports = new ReplicaImports(manager.context(), logs, id -> catalog().isDropped(id),
             plan -> machines.hasTrait(plan, MachineKind::holdsStateInHeap));
         replicas = new LocalReplicas(memberId, site, manager, imports, logs, loop::wake);
         agent = new CatalogAgent(

@@ -30,6 +30,7 @@ import io.synod.journal.DiskStorage;
 import io.synod.logs.LogDirectories;
 import io.synod.logs.LogPlan;
 import io.synod.logs.NamedConfig;
+import io.synod.logs.NodeContext;
 import io.synod.member.config.MemberConfig;
 import io.synod.protocol.MemberSet;
 import io.synod.spi.ReservedProperties;
@@ -58,20 +59,19 @@ final class ReplicaImports implements AutoCloseable
 
     /** {@code dropped} tests whether the catalog has dropped the log with an id. */
     ReplicaImports(
-        final MemberConfig node,
-        final HeapBudget heap,
+        final NodeContext context,
         final NamedLogs logs,
         final IntPredicate dropped,
         final Predicate<LogPlan> holdsStateInHeap)
     {
         this.holdsStateInHeap = holdsStateInHeap;
-        this.node = node;
-        this.heap = heap;
+        node = context.node();
+        heap = context.heap();
         this.logs = logs;
         this.dropped = dropped;
         directories = new LogDirectories(node.directory());
         staging = directories.of(LogPlan.CATALOG).resolveSibling("restoring");
-        thread = node.environment().newPool("synod-restore-" + node.memberId(), 1, error -> {});
+        thread = node.environment().newPool("synod-restore-" + node.memberId(), 1, context.reports());
     }
 
     /** Deletes the files of an unfinished import. Call this at startup too, to clean up after a crash. */

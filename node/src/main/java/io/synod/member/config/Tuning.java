@@ -15,6 +15,7 @@ import io.synod.applier.ApplierMailbox;
  * @param sweepNs          how often a sleeping named replica is stepped anyway.
  * @param leaderlessRestNs how often a named replica without a leader wakes, to ask whether it is still a member.
  * @param maxCampaigns     how many of a node's named replicas may campaign at once.
+ * @param minWriteAheadLength the least length of the write-ahead file, in bytes.
  */
 public record Tuning(
     int commandsPart,
@@ -22,8 +23,9 @@ public record Tuning(
     long feedHeartbeatNs,
     long sweepNs,
     long leaderlessRestNs,
-    int maxCampaigns)
+    int maxCampaigns,
+    int minWriteAheadLength)
 {
     public static final Tuning DEFAULT = new Tuning(MemberConfig.MAX_PART_LENGTH, ApplierMailbox.DEFAULT_LENGTHS,
-        TimeUnit.MILLISECONDS.toNanos(200), TimeUnit.SECONDS.toNanos(10), TimeUnit.SECONDS.toNanos(1), 32);
+        TimeUnit.MILLISECONDS.toNanos(200), TimeUnit.SECONDS.toNanos(10), TimeUnit.SECONDS.toNanos(1), 32, 1 << 20);
 }

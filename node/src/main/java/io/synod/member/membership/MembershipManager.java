@@ -124,7 +124,7 @@ public final class MembershipManager implements Admissions, HelloInbox
     }
 
     /** Sets the object through which other threads request membership changes. Call this before the first iteration. */
-    public void obey(final MemberControl newControl)
+    public void takeOrdersFrom(final MemberControl newControl)
     {
         control = newControl;
         control.givenPriority = membership.priority(memberId, MembershipDescriptor.OWN_PRIORITY);

@@ -17,6 +17,8 @@ import io.synod.protocol.ConfigException.Prospect;
 public record DataVolume(Path directory, Path mountPoint, boolean isAutoReplace)
 {
     public static final DataVolume UNKNOWN = new DataVolume(null, null, false);
+    /** By this time after its start, a node has been told where its predecessor's volume was. */
+    public static final long CHECK_NS = 2 * PeerGate.INTERVAL_NS;
 
     /** A hash of the mount point; 0 if that is unknown. */
     long id()

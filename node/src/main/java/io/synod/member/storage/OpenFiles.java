@@ -46,11 +46,12 @@ public final class OpenFiles
     {
     }
 
-    public static Usage usage()
+    /** Asks the file system of a data directory. One without Linux's {@code /proc} has no known limit. */
+    public static Usage usage(final Path directory)
     {
-        // Null on systems other than Linux, or if no descriptor is left to list the directory.
-        final String[] open = DESCRIPTORS.toFile().list();
-        return new Usage(open == null ? 0 : open.length, limitOf(LIMITS));
+        final int limit = limitOf(directory.resolve(LIMITS.toString()));
+        final String[] open = limit == Integer.MAX_VALUE ? null : DESCRIPTORS.toFile().list();
+        return new Usage(open == null ? 0 : open.length, limit);
     }
 
     /** Lowers {@code maxConnections} to the number of available descriptors, if needed. */

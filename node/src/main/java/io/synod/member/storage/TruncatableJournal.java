@@ -6,8 +6,17 @@ import io.synod.protocol.Entry;
 import io.synod.retention.TruncatableLog;
 
 /** Presents the member's journal as a {@link TruncatableLog}, through which the retention code truncates it. */
-public record TruncatableJournal(MappedJournal journal, Entry probe) implements TruncatableLog
+public class TruncatableJournal implements TruncatableLog
 {
+    private final MappedJournal journal;
+    private final Entry probe;
+
+    public TruncatableJournal(final MappedJournal journal, final Entry probe)
+    {
+        this.journal = journal;
+        this.probe = probe;
+    }
+
     @Override
     public long tailPosition()
     {

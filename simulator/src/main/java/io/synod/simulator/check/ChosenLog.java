@@ -9,6 +9,7 @@ import java.util.Map;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2LongHashMap;
 
+import io.synod.memory.MemoryRecord;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.MembershipDescriptor;
@@ -268,6 +269,14 @@ public final class ChosenLog
         chosenBallot.putAll(other.chosenBallot);
         chosenThrough = other.chosenThrough;
         decidedThrough = other.decidedThrough;
+    }
+
+    /** Makes an entry the chosen one of its slot, as a recovery does. Call {@link #restore} afterward. */
+    public void adopt(MemoryRecord record)
+    {
+        chosenOrigin.put(record.slot(), record.originBallot());
+        chosenBallot.put(record.slot(), record.ballot());
+        chosenThrough = Math.max(chosenThrough, record.slot());
     }
 
     /** Continues from a backup that ends at {@code throughSlot}, and forgets all later proposals. */

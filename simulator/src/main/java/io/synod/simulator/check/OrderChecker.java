@@ -102,6 +102,16 @@ public final class OrderChecker
         restored.addAll(other.restored);
     }
 
+    /** Makes an entry the decided one of its slot, as a recovery does. Call {@link #restore} afterward. */
+    public void adopt(MemoryRecord record)
+    {
+        if (record.slot() <= decided.size())
+        {
+            decided.remove((int)record.slot() - 1);
+        }
+        decided.add((int)record.slot() - 1, record);
+    }
+
     /** Continues from a backup that ends at {@code throughSlot}, and forgets all later decisions. */
     public void restore(final long throughSlot)
     {

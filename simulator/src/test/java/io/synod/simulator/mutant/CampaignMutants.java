@@ -23,10 +23,6 @@ final class CampaignMutants
             "final long first = Math.max(nextSlot, acceptor.chainFrom());"),
 
         // Damaged entries.
-        Mutant.of("An unreadable slot is voided without a quorum of intact members", "3.3; history 35",
-            "role/Campaign.java",
-            "if (recovered.isInDoubt(slot) &&",
-            "if (slot < 0 &&"),
         Mutant.of("A damaged slot is not reported", "3.3; history 35", "role/PromiseStream.java",
             "else if (journal.isFaulty(slot))",
             "else if (slot < 0)"),

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.TestFactory;
 import io.synod.simulator.FullDiskRuns;
 import io.synod.simulator.LateEchoRun;
 import io.synod.simulator.OldSnapshotsRun;
+import io.synod.simulator.RareRuns;
 import io.synod.simulator.ReturningPeerRun;
 import io.synod.simulator.SnapshotRuns;
 
@@ -50,6 +51,26 @@ final class DirectedMutantTest
                 .and("return wasDown && !isDown && ", "return wasDown && isDown && !isDown && "),
             Mutant.of("A former leader's fills flood the stream", "13, V13", "transport/BulkPacer.java",
                 " && isWaiting)", ")")),
+        group(RareRuns.DamagedVote.class,
+            Mutant.of("An unreadable slot is voided without a quorum of intact members", "3.3; history 35",
+                "role/Campaign.java",
+                "if (recovered.isInDoubt(slot) &&",
+                "if (slot < 0 &&")),
+        group(RareRuns.ChangeInSnapshot.class,
+            Mutant.of("A snapshot omits the membership", "11, 10", "role/Learner.java",
+                "        membership.load(state.membership(), state.slot());\n",
+                "")),
+        MutantGroup.of(RareRuns.RemovalBeforePowerLoss.class, List.of(
+            Mutant.of("A removed member stops before the others know it durably", "V1", "replica/DecidedMarks.java",
+                " && durablePosition >= membershipPosition;",
+                ";")), 20),
+        MutantGroup.of(RareRuns.SlowRival.class, List.of(
+            Mutant.of("A new leader campaigns at once against its distant rival", "13, V14", "replica/MemberRole.java",
+                "times.speaksVersion3(rival) && ",
+                "rival < 0 && ")), 20),
+        MutantGroup.of(RareRuns.StaleRequest.class, List.of(
+            Mutant.of("A connection that began with a stale request refuses all later ones", "5, V3",
+                "server/Connection.java", "!isAckDue() && requestId > ackedThrough + window", "false")), 20),
         group(LateEchoRun.class,
             Mutant.of("One late heartbeat fixes the length of a deferral", "6, V1", "replica/Replica.java",
                 "elector.reviewDeferral(nowNs);", "")),

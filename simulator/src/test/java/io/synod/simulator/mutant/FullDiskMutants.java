@@ -21,6 +21,7 @@ final class FullDiskMutants
         Mutant.of("New files take the space that the next snapshot needs", "11 V2", "retention/RetentionManager.java",
             "            log.leave(needed);\n",
             "")
+            .and("member/Member.java", "journal.syncer().leaveFree(snapshots.store.lackingReserve());", "")
             .and("snapshot/SnapshotReserve.java",
                 "        if (lacking() == 0 || free != SnapshotDiskFull.UNKNOWN && free < wanted)\n",
                 "        if (wanted >= 0)\n"));

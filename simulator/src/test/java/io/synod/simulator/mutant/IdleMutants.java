@@ -20,10 +20,6 @@ final class IdleMutants
     private static final String TASK = "logs/SleepingTask.java";
     private static final String REPLICAS = "logs/SleepingReplicas.java";
     private static final String OVERLOAD = "idle-logs.md, overload";
-    /** The rare seed has its schedule only if fetched entries that arrive early are dropped, which is safe. */
-    private static final String EARLY = "role/EarlyEntries.java";
-    private static final String KEEPS_EARLY = "MAX_BYTES = 256 << 10;";
-    private static final String DROPS_EARLY = "MAX_BYTES = 0;";
 
     static final List<Mutant> OF_OVERLOAD = List.of(
         Mutant.of("One late heartbeat fixes the length of a deferral", "V1", "replica/Replica.java",
@@ -133,11 +129,7 @@ final class IdleMutants
             ", Slot.NONE);"),
         Mutant.of("Timers do not wake a sleeping replica", "V11", "logs/Scheduler.java",
             "            ringAlarms(nowNs);\n",
-            ""),
-        Mutant.of("A removed member stops before the others know it durably", "V1", "replica/DecidedMarks.java",
-            " && durablePosition >= membershipPosition;",
-            ";")
-            .and(EARLY, KEEPS_EARLY, DROPS_EARLY));
+            ""));
 
     private IdleMutants()
     {

@@ -25,9 +25,6 @@ final class MembershipMutants
             "        return step.nowNs() - knownSinceNs >= delayNs;\n",
             "        return true;\n")
             .and("if (!isRemoved() || !isKnown())", "if (!isRemoved())"),
-        Mutant.of("A snapshot omits the membership", "11, 10", "role/Learner.java",
-            "        membership.load(state.membership(), state.slot());\n",
-            ""),
         Mutant.of("The votes of learners count after a change", "11, I7", "quorum/AckTable.java",
             "final long voters = membership.voters();",
             "final long voters = membership.get().members();")

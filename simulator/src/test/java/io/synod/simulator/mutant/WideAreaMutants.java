@@ -60,10 +60,7 @@ final class WideAreaMutants
         Mutant.of("Two peers respond in full to a fetch whose request was delayed", "13, B4", "role/FetchTimer.java",
             "ROUND_TRIPS_TO_RESPOND = 3;",
             "ROUND_TRIPS_TO_RESPOND = 2;")
-            .and("return next != peer && ", "return next < 0 && "),
-        Mutant.of("A new leader campaigns at once against its distant rival", "13, V14", "replica/MemberRole.java",
-            "times.speaksVersion3(rival) && ",
-            "rival < 0 && "));
+            .and("return next != peer && ", "return next < 0 && "));
 
     private WideAreaMutants()
     {

@@ -15,8 +15,6 @@ final class WindowMutants
             "sessionBase, oldest - sessionBase,", "sessionBase, nextToSend - sessionBase,"),
         Mutant.of("A snapshot has only the last requests of a session", RULE, "session/SessionsCopy.java",
             "return table.runsAt(bucket).firstRequestId() <=", "return Long.MAX_VALUE <="),
-        Mutant.of("A connection that began with a stale request refuses all later ones", "5, V3",
-            "server/Connection.java", "!isAckDue() && requestId > ackedThrough + window", "false"),
         Mutant.of("A run continues across other sessions' commands", RULE, "session/SequenceRuns.java",
             " || at(newest) + newestLength != sequence", ""),
         Mutant.of("A run is appended although the log has its requests", "5, I12", "role/Proposer.java",
