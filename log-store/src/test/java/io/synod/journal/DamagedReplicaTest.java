@@ -106,7 +106,7 @@ class DamagedReplicaTest
     }
 
     @Test
-    void silentPeersAreAlsoAskedForTheEndOfADamagedRange()
+    void silentPeersAreAlsoAskedForEachLaterStartOfADamagedRange()
     {
         start(1, 3);
         LongStream.rangeClosed(1, 3)
@@ -121,7 +121,7 @@ class DamagedReplicaTest
             run(60, true);
         }
 
-        assertEquals(List.of("fetch -> 0 [1, 4)", "fetch -> 0 [3, 4)"),
+        assertEquals(List.of("fetch -> 0 [1, 4)", "fetch -> 0 [2, 4)", "fetch -> 0 [3, 4)"),
             outbox.take().stream().filter(sent -> sent.startsWith("fetch")).distinct().toList());
     }
 
