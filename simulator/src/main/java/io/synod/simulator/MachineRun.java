@@ -29,6 +29,8 @@ public final class MachineRun
     /** Prepares a run, and starts the members. Only the faults whose numbers {@code isKept} accepts are injected. */
     public MachineRun(final MachinePlan plan, final Application application, final IntPredicate isKept)
     {
+        // A member would refuse to start with limits that the application already knows to be too low.
+        application.check();
         this.application = application;
         options = plan.options();
         cluster = new SimCluster(options, application, null);
