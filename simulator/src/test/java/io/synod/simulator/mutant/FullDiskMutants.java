@@ -14,7 +14,10 @@ final class FullDiskMutants
             "if (newest == null)"),
         Mutant.of("A log with free space is truncated up to the newest snapshot", "I10", "retention/FullDisk.java",
             "if (!log.isOutOfSpace() || isChecking",
-            "if (isChecking"),
+            "if (isChecking"));
+
+    /** A real member often frees space in another way, so these need more seeds. */
+    static final List<Mutant> RARE = List.of(
         Mutant.of("A full log waits until a snapshot is due", "11 V2", "retention/FullDisk.java",
             "return taker.startInPlaceOfOlder(verifiedSlot) ? 1 : 0;",
             "return 0;"),

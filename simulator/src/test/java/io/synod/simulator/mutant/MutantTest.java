@@ -47,6 +47,7 @@ class MutantTest
             MutantGroup.of(SimRun.class, Mutants.ALL, WORST_LIMIT).median(MEDIAN_LIMIT),
             MutantGroup.of(ShortLogs.class, RetentionMutants.ALL, WORST_LIMIT).median(MEDIAN_LIMIT),
             MutantGroup.of(FullDisks.class, FullDiskMutants.ALL, WORST_LIMIT).median(MEDIAN_LIMIT),
+            MutantGroup.of(FullDisks.class, FullDiskMutants.RARE, WORST_LIMIT).median(RARE_MEDIAN_LIMIT),
             MutantGroup.of(ChangingMembers.class, MembershipMutants.ALL, WORST_LIMIT).median(MEMBERSHIP_MEDIAN_LIMIT),
             MutantGroup.of(ReadingSeeds.class, ReadMutants.ALL, WORST_LIMIT).median(MEDIAN_LIMIT),
             MutantGroup.of(SeekingSeeds.class, StartMutants.ALL, WORST_LIMIT).median(MEDIAN_LIMIT),
