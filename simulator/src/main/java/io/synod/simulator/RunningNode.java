@@ -205,7 +205,7 @@ final class RunningNode
         for (Throwable cause = report; cause != null; cause = cause.getCause())
         {
             // A member also reports the difference of a peer, which that peer then throws itself.
-            if (cause instanceof Violation && !cause.getMessage().startsWith("I20") ||
+            if (cause instanceof Violation violation && !"I20".equals(violation.invariant()) ||
                 cause instanceof InvariantViolation)
             {
                 onFault(cause);
