@@ -127,6 +127,7 @@ final class SimTransport implements NodeTransport, PeerLinks, ClientStreams
         return List.of();
     }
 
+    @SuppressWarnings("overloads") // Two interfaces have this method, and no caller passes a lambda.
     @Override
     public int poll(final ControlledFrameHandler handler, final int fragmentLimit)
     {

@@ -31,9 +31,9 @@ final class WrongClocks
     {
         private long syncErrorNs;
         private long wrongByNs;
-        private /** Identifies the process that the next fields belong to. */
-        ClusterClock clock;
-        long logTimeNs;
+        /** Identifies the process that the next fields belong to. */
+        private ClusterClock clock;
+        private long logTimeNs;
         private boolean mayBeBehind;
     }
 

@@ -82,7 +82,8 @@ final class ServiceMutantTest
             "isFormat2 ? MAX_SMALL_LENGTH : Long.MAX_VALUE", "MAX_SMALL_LENGTH"),
         Mutant.of("Few commands cannot make a state large", STATE, WHOLE,
             "!encode(probe) && probe.isTooLong()", "false"),
-        Mutant.of("An outdated measurement sets the limit", STATE, "services/StateQuota.java", "> measuredSequence", "> 0"),
+        Mutant.of("An outdated measurement sets the limit", STATE, "services/StateQuota.java",
+            "> measuredSequence", "> 0"),
         Mutant.of("A snapshot forgets the limit", STATE, "services/StateQuota.java",
             "Blocks.write(out, order);", "Blocks.write(out, new byte[0]);"));
 
