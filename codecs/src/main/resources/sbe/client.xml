@@ -4,11 +4,11 @@
     peer.xml: nothing is given a new meaning, what is new goes to the end of a block with sinceVersion, golden bytes pin
     it, and a reader takes blocks by the length that stands in the frame.
 
-    Requests have ids 1 to 20, 45 to 47 and 54, answers 21 to 40, 44, 48 and 50 to 53; the data of subscriptions has ids 41 to 43 and a separate
+    Requests have ids 1 to 20, 45 to 47, 54, 55 and 58 to 60, answers 21 to 40, 44, 48 and 50 to 53; the data of subscriptions has ids 41 to 43 and a separate
     stream, so that a client that is slow to read commands still gets its acknowledgements.
 
     The version in a client's frames also declares which stored formats it can read. Releases 0.2.0 and 0.3.0 both have
-    version 4. Version 5 declares all formats of 0.3.0.
+    version 4. Version 5 declares all formats of 0.3.0, and version 6 subjects.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.synod.codecs.client"
@@ -444,6 +444,21 @@
         <field name="requestId" id="2" type="RequestId" description="The first command's; the others follow without gaps"/>
         <field name="oldestRequestId" id="4" type="RequestId" description="The session's oldest request without an acknowledgement"/>
         <data name="commands" id="3" type="body" description="For each command its length, an int32, and its bytes"/>
+    </sbe:message>
+
+    <sbe:message name="AppendTagged" id="59" sinceVersion="6" description="A request: commands with subjects or conditions">
+        <field name="sessionId" id="1" type="SessionId" description="The session of the requests"/>
+        <field name="requestId" id="2" type="RequestId" description="The first command's; the others follow without gaps"/>
+        <field name="oldestRequestId" id="4" type="RequestId" description="As in AppendWide; 0 within maxInFlight"/>
+        <field name="isAtomic" id="5" type="int32" description="1 if all commands go into one entry, or none does"/>
+        <data name="commands" id="3" type="body" description="For each command its length, an int32, and a TaggedCommand"/>
+    </sbe:message>
+
+    <sbe:message name="SubscribeFiltered" id="60" sinceVersion="6" description="A request: as Subscribe, for some subjects only">
+        <field name="subscriptionId" id="1" type="int64" description="The client's own; comes with the commands"/>
+        <field name="fromSequence" id="2" type="Sequence" description="Of the first command wanted, from 1"/>
+        <field name="filterFromSequence" id="3" type="Sequence" description="The commands before this one all pass"/>
+        <data name="patterns" id="4" type="body" description="Lines of UTF-8: a subject, or a prefix and an asterisk"/>
     </sbe:message>
 
     <sbe:message name="OpenProducer" id="47" sinceVersion="4" description="A request: opens a session under a producer's name; the leader responds">

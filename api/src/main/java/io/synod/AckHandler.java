@@ -33,11 +33,23 @@ public interface AckHandler
      * lower length limit than the one in effect when the command was offered.
      *
      * @param requestId the id that {@link Appender#offer} returned.
-     * @param reason    {@link Appender#TOO_LONG}.
+     * @param reason    {@link Appender#TOO_LONG}. A command with a subject or a condition can also get one of the codes
+     *                  from {@link Appender#CONFLICT} to {@link Appender#UNSUPPORTED}.
      */
     default void onRefused(final long requestId, final long reason)
     {
         // Handlers that only count acknowledged commands need not implement this.
+    }
+
+    /**
+     * Called when a conditional append has lost: it is not in the log and never will be. By default, this calls
+     * {@link #onRefused} with {@link Appender#CONFLICT}.
+     *
+     * @param sequence the sequence of the latest command that violated the condition.
+     */
+    default void onConflict(final long requestId, final long sequence)
+    {
+        onRefused(requestId, Appender.CONFLICT);
     }
 
     /**

@@ -43,6 +43,14 @@ public interface Appender extends AutoCloseable
 
     /** While a query was waiting for a command to be applied, the cluster was replaced, for example by a restore. */
     long REPLACED = -12;
+    /** Another command has violated the request's condition. */
+    long CONFLICT = -13;
+    /** The leader no longer remembers the subjects as far back as the condition's sequence. */
+    long CONDITION_TOO_OLD = -14;
+    /** The condition's sequence is beyond the end of the log. */
+    long CONDITION_BEYOND_END = -15;
+    /** The request has a subject or a condition, and not all members are known to run release 1.1.0 or later. */
+    long UNSUPPORTED = -16;
 
     /** The request has not been acknowledged yet. */
     long PENDING = 0;
@@ -64,6 +72,41 @@ public interface Appender extends AutoCloseable
     long offer(DirectBuffer buffer, int offset, int length);
 
     /**
+     * Like {@link #offer(DirectBuffer, int, int)}, for a command with a {@linkplain Append subject}. The subject and
+     * ten more bytes count toward the command's length.
+     *
+     * @param subject is copied before the call returns.
+     * @throws IllegalArgumentException if the subject is invalid.
+     */
+    default long offer(final CharSequence subject, final DirectBuffer buffer, final int offset, final int length)
+    {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support subjects");
+    }
+
+    /**
+     * Offers a command with a subject and the condition of {@link Append#unlessSubjectAfter}. If it loses, the handler
+     * gets {@link AckHandler#onConflict}, and later requests are not affected.
+     *
+     * @throws IllegalArgumentException if the subject is invalid, or the sequence is negative.
+     */
+    default long offerUnlessSubjectAfter(
+        final long sequence, final CharSequence subject, final DirectBuffer buffer, final int offset, final int length)
+    {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support conditions");
+    }
+
+    /**
+     * Like {@link #offerUnlessSubjectAfter}, with the condition of {@link Append#unlessAnyAfter}.
+     *
+     * @param subject null for a command without a subject.
+     */
+    default long offerUnlessAnyAfter(
+        final long sequence, final CharSequence subject, final DirectBuffer buffer, final int offset, final int length)
+    {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support conditions");
+    }
+
+    /**
      * Does the appender's work: finds the leader, sends commands and receives responses.
      *
      * @param handler receives the outcomes of requests.
@@ -75,8 +118,8 @@ public interface Appender extends AutoCloseable
      * Returns the outcome of a request.
      *
      * @param requestId the id that {@link #offer} returned.
-     * @return the command's sequence; or {@link #PENDING}, {@link #UNKNOWN} or {@link #FORGOTTEN}; or {@link #TOO_LONG}
-     *         if it was rejected after it had been offered.
+     * @return the command's sequence; or {@link #PENDING}, {@link #UNKNOWN} or {@link #FORGOTTEN}; or the reason if it
+     *         was rejected after it had been offered.
      */
     long outcomeOf(long requestId);
 
@@ -132,6 +175,14 @@ public interface Appender extends AutoCloseable
                 "the state machine threw an exception in onQuery, or blocked there: see the log of the queried member";
             case (int)REPLACED -> "the query was waiting for a command of a cluster that has been replaced, perhaps " +
                 "by a restore from a backup: repeat it with Consistency.LINEARIZABLE";
+            case (int)CONFLICT -> "nothing was appended, because a later command violates the condition: read it, " +
+                "and decide again";
+            case (int)CONDITION_TOO_OLD -> "nothing was appended, because the leader does not remember the subjects " +
+                "as far back as the condition's sequence: catch up, and use the position through which you have read";
+            case (int)CONDITION_BEYOND_END -> "nothing was appended, because the condition's sequence is beyond the " +
+                "end of the log: it is from another log, or a restore has lost commands. Read the log again";
+            case (int)UNSUPPORTED -> "nothing was appended, because subjects and conditions need release 1.1.0 on " +
+                "all members: upgrade or remove each member that is older, or whose release is not known yet";
             default -> "unknown code " + code;
         };
     }

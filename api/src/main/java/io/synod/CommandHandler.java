@@ -3,6 +3,8 @@ package io.synod;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.support.SubjectBuffer;
+
 /** Receives the commands of the log, in order. */
 @FunctionalInterface
 public interface CommandHandler
@@ -20,4 +22,15 @@ public interface CommandHandler
      * @param length    the length of the command; may be 0.
      */
     void onCommand(long sequence, long timeNs, long sessionId, DirectBuffer buffer, int offset, int length);
+
+    /**
+     * Returns the subject of the command that a handler is being called with. It does not allocate.
+     *
+     * @param buffer the buffer that {@link #onCommand} has got.
+     * @return the subject's UTF-8 bytes, valid only during the call. The capacity is 0 if there is no subject.
+     */
+    static DirectBuffer subjectOf(final DirectBuffer buffer)
+    {
+        return SubjectBuffer.subjectOf(buffer);
+    }
 }

@@ -18,10 +18,16 @@ public abstract class DelegatingSubscription implements Subscription
     /** The underlying subscription, which the subclass's constructor sets. */
     protected volatile Subscription commands;
     private volatile boolean isClosed;
+    /** See {@link #returnOnSkip}. */
+    boolean returnsOnSkip;
 
     final void switchTo(final Subscription next)
     {
         final Subscription previous = commands;
+        if (returnsOnSkip)
+        {
+            next.returnOnSkip();
+        }
         commands = next;
         previous.close();
         if (isClosed)
@@ -29,6 +35,19 @@ public abstract class DelegatingSubscription implements Subscription
             // A concurrent close() may have closed only the previous subscription.
             next.close();
         }
+    }
+
+    /** False while a stored position may still prove invalid. */
+    boolean isChecked()
+    {
+        return true;
+    }
+
+    @Override
+    public void returnOnSkip()
+    {
+        returnsOnSkip = true;
+        commands.returnOnSkip();
     }
 
     @Override

@@ -104,6 +104,31 @@ public abstract class ForwardingLog implements OrderedLog
     }
 
     @Override
+    public CompletableFuture<Long> publish(final Append append) throws InterruptedException
+    {
+        return delegate.publish(append);
+    }
+
+    @Override
+    public CompletableFuture<Long> publishAsync(final Append append)
+    {
+        return delegate.publishAsync(append);
+    }
+
+    /** Returns the other log's view. A wrapper that changes what readers get must override this, and wrap that view. */
+    @Override
+    public OrderedLog filter(final String... patterns)
+    {
+        return delegate.filter(patterns);
+    }
+
+    @Override
+    public boolean isOwn(final long sessionId)
+    {
+        return delegate.isOwn(sessionId);
+    }
+
+    @Override
     public CompletableFuture<LogProducer> openProducer(final String name, final ProducerOptions options)
     {
         return delegate.openProducer(name, options);

@@ -70,6 +70,7 @@ public final class FromPosition extends DelegatingSubscription
         return PositionException.afterOtherCommand(position, timeNs);
     }
 
+    @Override
     public boolean isChecked()
     {
         return isEndChecked && !needsAnchor && failure == null;

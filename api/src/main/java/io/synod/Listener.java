@@ -46,6 +46,30 @@ public interface Listener extends AutoCloseable
      */
     boolean awaitHandled(long sequence, Duration timeout) throws InterruptedException;
 
+    /**
+     * Waits until the listener has passed every command that was acknowledged, to any client, before this call. It asks
+     * the leader for the {@linkplain OrderedLog#endSequence end of the log}, and then waits like {@link #awaitHandled}.
+     *
+     * @return false if the timeout expired first, for example because there is no leader.
+     * @throws InterruptedException if this thread is interrupted.
+     * @throws SynodException       as for {@link #awaitHandled}, or if the log is closed.
+     */
+    default boolean awaitCaughtUp(final Duration timeout) throws InterruptedException
+    {
+        throw new UnsupportedOperationException(getClass().getName() + " does not know the end of its log");
+    }
+
+    /**
+     * Asks the leader how far this listener is behind, without blocking. The future waits while there is no leader, so
+     * a listener that is cut off never reports 0. Completing the future cancels the request.
+     *
+     * @return the number of commands that the listener has yet to pass, including those that its filter will drop.
+     */
+    default CompletableFuture<Long> lag()
+    {
+        throw new UnsupportedOperationException(getClass().getName() + " does not know the end of its log");
+    }
+
     /** Returns the sequence of the next command to handle. */
     long nextSequence();
 

@@ -8,7 +8,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
@@ -18,6 +20,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.LangUtil;
 
 import io.synod.failure.Reason;
+import io.synod.support.Causes;
 import io.synod.support.ListenerLoop;
 
 /** Implements {@link Listener}: polls a subscription to any log, and applies the error policy to its commands. */
@@ -25,9 +28,12 @@ final class ListenerThread implements Listener, ListenerLoop.Task
 {
     private static final long RECHECK_NS = 50_000_000L;
     private static final Duration WAIT = Duration.ofMillis(500);
+    /** A short wait publishes the start position soon, even if no command follows it. */
+    private static final Duration FIRST_WAIT = Duration.ofMillis(10);
     /** How long to wait for a dead letter in flight. A closing listener also waits, so a restart need not resend it. */
     private static final long DEAD_LETTER_MS = 1000;
 
+    private final OrderedLog log;
     private final CommandHandler handler;
     private final ErrorReports reports = new ErrorReports(Level.ALL);
     private final Attempts attempts;
@@ -45,6 +51,7 @@ final class ListenerThread implements Listener, ListenerLoop.Task
     private volatile long awaited = Long.MAX_VALUE;
     /** Whether the handler is running. It stays true if the handler's failure stops the listener. */
     private boolean isInHandler;
+    private boolean wasServed;
 
     /** Thrown to end a poll without consuming the current command, which the subscription then delivers again. */
     private static final class RetryLater extends RuntimeException
@@ -62,6 +69,7 @@ final class ListenerThread implements Listener, ListenerLoop.Task
         final OrderedLog log, final String name, final Start start, final ErrorPolicy policy,
         final CommandHandler handler)
     {
+        this.log = log;
         this.handler = Objects.requireNonNull(handler, "handler");
         attempts = new Attempts(
             policy, new Attempts.Origin(log.logName(), OptionalInt.empty(), Optional.ofNullable(name)), reports);
@@ -70,6 +78,7 @@ final class ListenerThread implements Listener, ListenerLoop.Task
         subscription =
             name == null ? start.subscribeTo(log, this::onCommand) : log.subscribe(name, start, this::onCommand);
         reports.watch(subscription);
+        subscription.returnOnSkip();
         nextSequence = subscription.nextSequence();
         try
         {
@@ -164,7 +173,7 @@ final class ListenerThread implements Listener, ListenerLoop.Task
     {
         try
         {
-            final int delivered = subscription.poll(limit, WAIT);
+            final int delivered = subscription.poll(limit, wasServed ? WAIT : FIRST_WAIT);
             publish(delivered > 0);
             commitDeadLetters();
             return delivered;
@@ -199,7 +208,8 @@ final class ListenerThread implements Listener, ListenerLoop.Task
         nextSequence = next;
         isServed = subscription.isServed();
         // The commands before a stored position count as handled only once the position has proved valid.
-        final boolean isValid = !(subscription instanceof FromPosition resumed) || resumed.isChecked();
+        final boolean isValid = !(subscription instanceof DelegatingSubscription resumed) || resumed.isChecked();
+        wasServed |= isServed && isValid;
         if ((hasRead || isServed) && isValid && next - 1 > handledThrough.getPlain())
         {
             publishHandled(next - 1);
@@ -300,6 +310,39 @@ final class ListenerThread implements Listener, ListenerLoop.Task
         {
             lock.unlock();
         }
+    }
+
+    @Override
+    public boolean awaitCaughtUp(final Duration timeout) throws InterruptedException
+    {
+        final long startNs = System.nanoTime();
+        final CompletableFuture<Long> end = log.endSequence();
+        try
+        {
+            final long last = end.get(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS) - 1;
+            return awaitHandled(last, timeout.isNegative() ? timeout : timeout.minusNanos(System.nanoTime() - startNs));
+        }
+        catch (final TimeoutException ex)
+        {
+            return false;
+        }
+        catch (final ExecutionException ex)
+        {
+            throw new SynodException(Causes.reasonOf(ex), ex.getCause().getMessage(), ex.getCause());
+        }
+        finally
+        {
+            end.cancel(false);
+        }
+    }
+
+    @Override
+    public CompletableFuture<Long> lag()
+    {
+        final CompletableFuture<Long> end = log.endSequence();
+        final CompletableFuture<Long> lag = end.thenApply(next -> Math.max(0, next - nextSequence()));
+        final CompletableFuture<?> unused = lag.whenComplete((commands, failure) -> end.cancel(false));
+        return lag;
     }
 
     @Override

@@ -2,8 +2,11 @@
 package io.synod;
 
 import java.time.Instant;
+import java.util.Objects;
 
 import org.agrona.DirectBuffer;
+
+import io.synod.support.SubjectBuffer;
 
 /**
  * A decoded command. Unlike a {@link CommandHandler}'s buffer, it may be kept and passed to other threads.
@@ -50,7 +53,37 @@ public record Message<T>(long sequence, long timeNs, long sessionId, T value)
             throw new DecodingException(
                 sequence, copy(buffer, offset, length), new NullPointerException("the codec returned null"));
         }
-        return new Message<>(sequence, timeNs, sessionId, value);
+        final DirectBuffer subject = SubjectBuffer.subjectOf(buffer);
+        return new Message<>(sequence, timeNs, sessionId, subject.capacity() == 0 ? value :
+            withSubject(value, subject.getStringWithoutLengthUtf8(0, subject.capacity())));
+    }
+
+    /** A fifth component would break the record patterns of applications, so the subject is stored with the value. */
+    private record WithSubject(Object value, String subject)
+    {
+    }
+
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // Only value() reads the component as a T.
+    private static <T> T withSubject(final Object value, final String subject)
+    {
+        return (T)new WithSubject(value, subject);
+    }
+
+    /** Returns the result of {@link Codec#decode}. */
+    @SuppressWarnings("unchecked") // See withSubject.
+    @Override
+    public T value()
+    {
+        return value instanceof WithSubject both ? (T)both.value : value;
+    }
+
+    /**
+     * Returns the command's {@linkplain Append subject}; an empty string if it has none. It is no component of the
+     * record, so {@link #equals} ignores it.
+     */
+    public String subject()
+    {
+        return value instanceof WithSubject both ? both.subject : "";
     }
 
     /** Returns {@link #timeNs} as an instant. */
@@ -68,6 +101,26 @@ public record Message<T>(long sequence, long timeNs, long sessionId, T value)
     public LogPosition position(final OrderedLog log)
     {
         return LogPosition.after(log.logId(), sequence, timeNs);
+    }
+
+    @Override
+    public boolean equals(final Object other)
+    {
+        return other instanceof Message<?> that && sequence == that.sequence && timeNs == that.timeNs &&
+            sessionId == that.sessionId && Objects.equals(value(), that.value());
+    }
+
+    @Override
+    public int hashCode()
+    {
+        return Objects.hash(sequence, timeNs, sessionId, value());
+    }
+
+    @Override
+    public String toString()
+    {
+        return "Message[sequence=" + sequence + ", timeNs=" + timeNs + ", sessionId=" + sessionId +
+            (subject().isEmpty() ? "" : ", subject=" + subject()) + ", value=" + value() + "]";
     }
 
     private static byte[] copy(final DirectBuffer buffer, final int offset, final int length)

@@ -394,6 +394,71 @@ public interface OrderedLog extends AutoCloseable
         throw new UnsupportedOperationException(getClass().getName() + " does not support atomic appends");
     }
 
+    /**
+     * Appends a command that has a subject or a condition, or an atomic group of them. The leader decides a condition
+     * against all earlier commands, once, even across failovers. Ordering, timeouts and callbacks are as for
+     * {@link #append}. All members must run release 1.1.0 or later.
+     *
+     * @return the first command's sequence. The future fails with {@link ConflictException} if another command has
+     *         violated a condition. It fails with a {@link SynodException} if the condition's sequence is too old
+     *         ({@link Reason#CONDITION_TOO_OLD}) or beyond the end of the log ({@link Reason#INVALID_POSITION}), or if
+     *         a member is too old ({@link Reason#UNSUPPORTED}). Nothing is appended in these cases. Other failures are
+     *         as for {@link #append}.
+     * @throws InterruptedException if this thread is interrupted while it waits for capacity.
+     */
+    default CompletableFuture<Long> publish(final Append append) throws InterruptedException
+    {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support subjects and conditions");
+    }
+
+    /**
+     * Like {@link #publish}, but never blocks. If too many commands are in flight, nothing is sent and the future fails
+     * with {@link java.util.concurrent.RejectedExecutionException}.
+     */
+    default CompletableFuture<Long> publishAsync(final Append append)
+    {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support subjects and conditions");
+    }
+
+    /**
+     * Returns a view whose listeners, subscriptions and publishers get only the commands with certain subjects. Members
+     * do not send the others. Sequences remain the log's, and a reader's position also advances over what it does not
+     * get.
+     *
+     * @param patterns 1 to 256 subjects, or prefixes followed by {@code *}, with at most 4,096 bytes in all.
+     * @return a view whose other methods are this log's. Closing it has no effect.
+     * @throws IllegalArgumentException if a pattern is invalid.
+     * @throws IllegalStateException    if this log is a filtered view already.
+     */
+    default OrderedLog filter(final String... patterns)
+    {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support filters");
+    }
+
+    /**
+     * Returns a view whose readers continue at the oldest retained command if retention has overtaken them, instead of
+     * failing with {@link LogTruncatedException}.
+     *
+     * @param onGap is told which commands the reader misses, on the handler's thread and in order with the commands. If
+     *              it throws, the reader stays before the gap.
+     * @return a view whose other methods are this log's. Closing it has no effect.
+     */
+    default OrderedLog allowGaps(final Consumer<LogTruncatedException> onGap)
+    {
+        return new GapsView(this, onGap);
+    }
+
+    /**
+     * Returns whether this client or node has appended a command to this log, with any of its futures, appenders or
+     * producers. It remembers at least its last 32,768 sessions, and none from before its own start.
+     *
+     * @param sessionId the command's {@link Message#sessionId}.
+     */
+    default boolean isOwn(final long sessionId)
+    {
+        throw new UnsupportedOperationException(getClass().getName() + " does not know its sessions");
+    }
+
     /** Like {@link #openProducer(String, ProducerOptions)}, with the default options. */
     default CompletableFuture<LogProducer> openProducer(final String name)
     {

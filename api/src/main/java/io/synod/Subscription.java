@@ -113,6 +113,19 @@ public interface Subscription extends AutoCloseable
         // The default wait arranges nothing.
     }
 
+    /**
+     * Lets a blocking poll return 0 early if the position has advanced over commands that a filter has dropped. Call
+     * this before the first poll.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag")
+    @Internal
+    default void returnOnSkip()
+    {
+        // Only a filter advances the position without a command.
+    }
+
     /** Returns whether this subscription or its log was closed. Any thread may call this method. */
     default boolean isClosed()
     {

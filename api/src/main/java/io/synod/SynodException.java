@@ -90,6 +90,10 @@ public class SynodException extends IllegalStateException implements SynodFailur
             case (int)Appender.NO_STATE_MACHINE -> Reason.NO_STATE_MACHINE;
             case (int)Appender.QUERY_FAILED -> Reason.QUERY_FAILED;
             case (int)Appender.REPLACED -> Reason.CLUSTER_REPLACED;
+            case (int)Appender.CONFLICT -> Reason.CONFLICT;
+            case (int)Appender.CONDITION_TOO_OLD -> Reason.CONDITION_TOO_OLD;
+            case (int)Appender.CONDITION_BEYOND_END -> Reason.INVALID_POSITION;
+            case (int)Appender.UNSUPPORTED -> Reason.UNSUPPORTED;
             default -> throw new IllegalArgumentException(code + " is not a failure code of an Appender");
         };
     }

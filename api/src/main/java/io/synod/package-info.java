@@ -8,7 +8,8 @@
  * with your results.
  * <dl>
  * <dt>For most applications</dt>
- * <dd>{@link Caller}, {@link Codec}, {@link Consistency}, {@link DecodingException}, {@link ErrorPolicy},
+ * <dd>{@link Append}, {@link Caller}, {@link Codec}, {@link ConflictException}, {@link Consistency},
+ * {@link DecodingException}, {@link ErrorPolicy},
  * {@link Listener}, {@link ListenerStatus}, {@link LogInfo}, {@link LogOptions}, {@link LogPosition},
  * {@link LogTruncatedException}, {@link Message}, {@link NamedLogs}, {@link OrderedLog}, {@link PositionException},
  * {@link ReplicatedStateMachine}, {@link Start}, {@link SynodException}, {@link UnknownOutcomeException},

@@ -24,6 +24,7 @@ final class ForwardingLogTest
 {
     /** The methods whose defaults only call other methods of the same log, and so lose nothing in a wrapper. */
     private static final Set<String> DERIVED = Set.of(
+        "allowGaps(Consumer)",
         "append(Object, Codec)",
         "awaitLeader(long, TimeUnit)",
         "listen(Start, Codec, Consumer)",

@@ -84,7 +84,14 @@ public enum Reason
     /** A command is damaged on disk, and no reachable member has an intact copy. */
     DAMAGED,
     /** The command made the state machine fail, and an operator has skipped it. It has not changed the state. */
-    SKIPPED;
+    SKIPPED,
+    /** A conditional append has lost to another command. Nothing was appended. */
+    CONFLICT,
+    /**
+     * The leader no longer remembers the subjects as far back as a condition's sequence. Nothing was appended. Catch up
+     * with the log, and use the position through which you have read.
+     */
+    CONDITION_TOO_OLD;
 
     /** Returns whether the condition can end without any change to the application or its configuration. */
     public boolean isTransient()

@@ -38,8 +38,7 @@ final class LogCut
         int length = 0;
         for (int i = 0; i < commands; i++)
         {
-            length += BatchDescriptor.alignedLength(
-                BatchDescriptor.length(entry.buffer(), entry.offset() + length));
+            length += BatchDescriptor.storedLength(entry.buffer(), entry.offset() + length);
         }
         entry.commandCount(commands).body(entry.buffer(), entry.offset(), length);
         entry.checksum(checksum.compute(entry));

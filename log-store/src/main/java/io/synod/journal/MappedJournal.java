@@ -294,6 +294,16 @@ public final class MappedJournal extends IndexedRecords implements Journal
         {
             directory.mark().onProducer();
         }
+        else if (BatchDescriptor.hasSubjects(entry) || entry.kind() == EntryKind.REJECTION)
+        {
+            directory.mark().onSubjects();
+        }
+    }
+
+    /** Whether this journal has ever stored a subject or a rejection. Any thread may call this. */
+    public boolean hasSubjects()
+    {
+        return directory.mark().hasSubjects();
     }
 
     /** Appends a record that has only a ballot or a slot. */

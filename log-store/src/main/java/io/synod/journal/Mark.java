@@ -21,12 +21,13 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  *   +---------------+-------+-------+---------------+---------------+---------------+-------+-------+-----+
  * </pre>
  * The format version rises when the journal first uses a feature that older releases cannot read, so that they reject
- * the journal. Formats 2 to 5 have one more field before {@code crc}: the position of the first segment.
+ * the journal. Formats 2 to 6 have one more field before {@code crc}: the position of the first segment.
  * <ul>
  * <li>Format 2: segments were removed, or a peer's snapshot was installed.
  * <li>Format 3: the journal contains the entry that announces a restore from a backup.
  * <li>Format 4: the journal contains an entry that opens a producer (a named series of sessions).
  * <li>Format 5: the journal contains an entry that activates a version of a state machine.
+ * <li>Format 6: the journal contains a command with a subject, or the rejection of a conditional append.
  * </ul>
  * <p>
  * The durable position is written to this file after each fsync of the journal, but this file is not synced then. After
@@ -38,7 +39,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 final class Mark implements AutoCloseable
 {
     static final String NAME = "mark";
-    static final int FORMAT_VERSION = 5;
+    static final int FORMAT_VERSION = 6;
 
     private static final String NEW_NAME = "mark.tmp";
     private static final int COPY_LENGTH = 512;
@@ -48,6 +49,7 @@ final class Mark implements AutoCloseable
     private static final int CUT_FORMAT = 2;
     private static final int RESTORED_FORMAT = 3;
     private static final int PRODUCERS_FORMAT = 4;
+    private static final int VERSIONS_FORMAT = 5;
     private static final int CHECKSUM_OFFSET = 48;
     private static final int FIRST_POSITION_OFFSET = 48;
     private static final int TRUNCATED_CHECKSUM_OFFSET = 56;
@@ -73,7 +75,7 @@ final class Mark implements AutoCloseable
     private volatile boolean isRestored;
 
     /** The format if it is one of those that are synced before their first entry; otherwise 0. */
-    private int syncedFormat;
+    private volatile int syncedFormat;
 
     private long durablePosition;
     private long bootId;
@@ -235,7 +237,25 @@ final class Mark implements AutoCloseable
     /** Like {@link #onProducer}, for an entry that activates a version. Releases before 0.3.0 do not know its kind. */
     synchronized void onVersion()
     {
-        raiseAndForce(FORMAT_VERSION);
+        raiseAndForce(VERSIONS_FORMAT);
+    }
+
+    /** Like {@link #onProducer}, for a subject or a rejection. Only the first call takes the lock. */
+    void onSubjects()
+    {
+        if (!hasSubjects())
+        {
+            synchronized (this)
+            {
+                raiseAndForce(FORMAT_VERSION);
+            }
+        }
+    }
+
+    /** Any thread may call this. */
+    boolean hasSubjects()
+    {
+        return syncedFormat == FORMAT_VERSION;
     }
 
     private void raiseAndForce(final int format)

@@ -90,4 +90,22 @@ final class MarkFormatTest
         formatAfter(EntryKind.RESTORED, 2);
         assertEquals(3, formatAfter(EntryKind.NO_OP, 3), "for good");
     }
+
+    @Test
+    void aSubjectNeedsFormatSixBeforeItIsStored() throws IOException
+    {
+        final UnsafeBuffer body = new UnsafeBuffer(new byte[32]);
+        BatchDescriptor.putHeader(body, 0, 1, 1, 2);
+        BatchDescriptor.splitSubject(body, 0, 0, 1);
+        try (MappedJournal journal = Journals.open(DiskStorage.open(directory.resolve("journal"))))
+        {
+            final Entry entry = new Entry().slot(1).ballot(3).originBallot(3).kind(EntryKind.BATCH).epoch(1)
+                .firstSequence(1).commandCount(1).timeNs(1).body(body, 0, body.capacity());
+            assertTrue(new Acceptor(journal).takeDecided(entry.checksum(new EntryChecksum().compute(entry))) > 0);
+
+            assertEquals(6, newestFormat());
+        }
+
+        assertEquals(6, formatAfter(EntryKind.RESTORED, 2), "for good");
+    }
 }

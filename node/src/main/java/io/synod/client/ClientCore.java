@@ -2,6 +2,7 @@
 package io.synod.client;
 
 import org.agrona.DirectBuffer;
+import org.agrona.collections.LongLongConsumer;
 
 import io.synod.AckHandler;
 import io.synod.AnswerHandler;
@@ -44,6 +45,7 @@ public final class ClientCore extends MemberCore
     private final AdminRequests admin;
     private final LongAnswers longAnswers = new LongAnswers();
     private boolean isSessionWanted;
+    private LongLongConsumer onSession = (formation, sessionId) -> {};
     /** The producer under whose name sessions are opened; null for an ordinary client. */
     private ProducerCore producer;
     /**
@@ -93,6 +95,12 @@ public final class ClientCore extends MemberCore
         isSessionWanted = true;
     }
 
+    /** Reports the cluster's formation id and the id of each new session, before any command is sent in it. */
+    public void onSession(final LongLongConsumer listener)
+    {
+        onSession = listener;
+    }
+
     /** Opens sessions under a producer's name. Call this first, and then append only with {@link #produce}. */
     public void produceAs(final ProducerCore newProducer)
     {
@@ -137,6 +145,16 @@ public final class ClientCore extends MemberCore
     {
         wantSession();
         return sessionId() == 0 ? obstacle() : commands.addAll(list, offset, length, count);
+    }
+
+    /**
+     * As {@link #offerAll}, for a list from {@link TaggedCommands}. With {@code expectsAnswer}, a single command is
+     * like one of {@link #submit}.
+     */
+    public long offerTagged(final DirectBuffer list, final int length, final int count, final boolean expectsAnswer)
+    {
+        wantSession();
+        return sessionId() == 0 ? obstacle() : commands.addTagged(list, length, count, expectsAnswer);
     }
 
     /**
@@ -356,6 +374,7 @@ public final class ClientCore extends MemberCore
         if (sessionId() == 0 && sessionRequest.onReply(repliedNonce, result))
         {
             sender.begin(result, nowNs);
+            onSession.accept(members.formation(), result);
         }
     }
 
@@ -384,6 +403,7 @@ public final class ClientCore extends MemberCore
             commands.refuseAll(ProducerCore.FAILED);
         }
         sender.begin(result, nowNs);
+        onSession.accept(members.formation(), result);
         if (wasAtomicRejected && commands.startsWithAtomic())
         {
             commands.refuseFirst(Appender.TOO_LONG);

@@ -16,6 +16,7 @@ final class KnownMember
     /** Whether the member last reported that it accepts no more clients. */
     boolean isRefusing;
     boolean knowsPositions;
+    boolean knowsFilters;
     long leaderBallot = Ballot.NONE;
     /** The membership that the member last reported; null before its first report. */
     ClusterMembers cluster;

@@ -38,6 +38,7 @@ public final class Members
     private long sessionTimeoutNs;
     private boolean isJournalFull;
     private boolean knowsProducers = true;
+    private boolean takesSubjects;
     /** The formation id, which changes when the cluster is created again or restored; 0 until a member has answered. */
     private long formation;
     private boolean wasReplaced;
@@ -242,6 +243,7 @@ public final class Members
         member.refusal = state.isLeader() ? state.refusal() : Refusals.NONE;
         member.isRefusing = state.refusal() != Refusals.NONE;
         member.knowsPositions = state.knowsPositions();
+        member.knowsFilters = state.knowsFilters();
         member.leaderBallot = state.leaderBallot();
         if (member.isRefusing)
         {
@@ -266,6 +268,7 @@ public final class Members
             wideWindow = state.wideWindow();
             sessionTimeoutNs = state.sessionTimeoutNs();
             knowsProducers = state.knowsProducers();
+            takesSubjects = state.takesSubjects();
         }
         else if (memberId == leader && !state.isLeader())
         {
@@ -347,6 +350,17 @@ public final class Members
     boolean knowsPositions(final int memberId)
     {
         return memberOf[memberId].knowsPositions;
+    }
+
+    boolean knowsFilters(final int memberId)
+    {
+        return memberOf[memberId].knowsFilters;
+    }
+
+    /** Whether the leader takes subjects and conditions, as last reported. */
+    boolean takesSubjects()
+    {
+        return takesSubjects;
     }
 
     /** Why no request can be sent to the leader now: a code of {@link Appender}, or 0 if there is no obstacle. */

@@ -8,7 +8,9 @@ import io.synod.AckHandler;
 import io.synod.Acknowledged;
 import io.synod.Appender;
 import io.synod.protocol.CommandList;
+import io.synod.protocol.Rejection;
 import io.synod.transport.client.AckRuns;
+import io.synod.transport.client.RequestEncoder;
 
 /**
  * Tracks a client's commands until their outcomes and the state machine's answers have been reported. Commands are sent
@@ -20,6 +22,10 @@ import io.synod.transport.client.AckRuns;
  */
 final class PendingCommands
 {
+    /** How long a subject waits for a leader that takes it. A new cluster needs a moment to hear all its members. */
+    private static final long SUBJECTS_WAIT_NS = 5_000_000_000L;
+    private static final long NEVER = Long.MAX_VALUE;
+
     private final Members members;
     private final MemberLinks links;
     private final int maxBytes;
@@ -35,6 +41,8 @@ final class PendingCommands
     private AckHandler handler;
     private long nowNs;
     private long resultThrough;
+    /** Since when a request has been waiting for a leader that takes subjects. */
+    private long unsupportedSinceNs = NEVER;
 
     /** The limits are as for {@link ClientCore}. */
     PendingCommands(
@@ -161,6 +169,25 @@ final class PendingCommands
         return firstId;
     }
 
+    /** As {@link #addAll}, for one or more {@link io.synod.protocol.TaggedCommand}s. */
+    long addTagged(final DirectBuffer list, final int length, final int count, final boolean expectsAnswer)
+    {
+        if (length > links.maxCommandLength() - RequestEncoder.MAX_EXTRA_HEAD_LENGTH)
+        {
+            return Appender.TOO_LONG;
+        }
+        window.tagNext(true);
+        try
+        {
+            return count > 1 ? addAll(list, 0, length, count) :
+                add(list, CommandList.HEAD_LENGTH, length - CommandList.HEAD_LENGTH, expectsAnswer);
+        }
+        finally
+        {
+            window.tagNext(false);
+        }
+    }
+
     long outcomeOf(final long requestId)
     {
         return outcomes.get(requestId, window.firstRequestId(), window.nextRequestId());
@@ -195,6 +222,15 @@ final class PendingCommands
         if (!window.isEmpty() && window.weight(window.firstRequestId()) > maxCommandLength())
         {
             return Appender.TOO_LONG;
+        }
+        if (members.takesSubjects())
+        {
+            unsupportedSinceNs = NEVER;
+        }
+        else if (!window.isEmpty() && window.isTagged(window.firstRequestId()))
+        {
+            unsupportedSinceNs = unsupportedSinceNs == NEVER ? nowNs : unsupportedSinceNs;
+            return nowNs - unsupportedSinceNs >= SUBJECTS_WAIT_NS ? Appender.UNSUPPORTED : 0;
         }
         return members.isLeaderTooOld() && startsWithAtomic() ? ClientCore.UNSUPPORTED : 0;
     }
@@ -260,6 +296,11 @@ final class PendingCommands
     /** Completes the oldest request or atomic append, which is one entry and so needs one acknowledgement. */
     private void acknowledgeFirst(final long firstSequence, final Acknowledged durability)
     {
+        if (Rejection.isRejection(firstSequence))
+        {
+            rejectFirst(firstSequence);
+            return;
+        }
         for (int i = 0, size = window.atomicSize(window.firstRequestId()); i < size; i++)
         {
             if (producer != null)
@@ -267,6 +308,33 @@ final class PendingCommands
                 producer.onAcknowledged(firstSequence + i);
             }
             done(window.firstRequestId(), firstSequence + i, durability);
+        }
+    }
+
+    private void rejectFirst(final long rejection)
+    {
+        final long code = switch (Rejection.kind(rejection))
+        {
+            case Rejection.CONFLICT -> Appender.CONFLICT;
+            case Rejection.TOO_OLD -> Appender.CONDITION_TOO_OLD;
+            default -> Appender.CONDITION_BEYOND_END;
+        };
+        for (int left = window.atomicSize(window.firstRequestId()); left > 0; left--)
+        {
+            final long rejectedId = window.firstRequestId();
+            final int length = window.length(rejectedId);
+            window.removeFirst();
+            sender.onAcknowledged(length, nowNs);
+            outcomes.put(rejectedId, code);
+            answers.markDone(rejectedId, nowNs);
+            if (code == Appender.CONFLICT)
+            {
+                handler.onConflict(rejectedId, Rejection.sequence(rejection));
+            }
+            else
+            {
+                handler.onRefused(rejectedId, code);
+            }
         }
     }
 
@@ -298,7 +366,9 @@ final class PendingCommands
     void onSkipped(final long requestId)
     {
         final long id = sender.requestId(requestId);
-        if (id < window.nextRequestId() && answers.markDone(id, nowNs))
+        // A rejected request has such an answer too, which may arrive first. A real one is asked for again.
+        final boolean mayBeRejected = id >= window.firstRequestId() && window.isTagged(id);
+        if (id < window.nextRequestId() && !mayBeRejected && answers.markDone(id, nowNs))
         {
             handler.onSkipped(id);
         }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client;
 
+import io.synod.transport.client.RequestEncoder;
 import io.synod.transport.client.RequestOutbox;
 
 /**
@@ -270,9 +271,10 @@ final class RequestSender
         }
         final long nextAtomic = window.nextAtomic(nextToSend);
         final int size = nextAtomic == nextToSend ? window.atomicSize(nextToSend) : window.batchSize(
-            nextToSend, Math.min(limit, nextAtomic), maxCommandLength, links.maxBatchLength(members.leader()));
+            nextToSend, Math.min(limit, nextAtomic), maxCommandLength, maxBatchLength());
         final RequestOutbox outbox = links.outbox(members.leader());
-        if (nextAtomic == nextToSend ? isWide || !sendAtomic(size, oldest, limit, maxCommandLength) :
+        if (window.isTagged(nextToSend) ? !sendTagged(size, isWide ? oldest : 0, limit, maxCommandLength) :
+            nextAtomic == nextToSend ? isWide || !sendAtomic(size, oldest, limit, maxCommandLength) :
             isWide ? !sendWide(outbox, size, oldest) : !send(outbox, size))
         {
             return false;
@@ -306,8 +308,38 @@ final class RequestSender
 
     private boolean sendWide(final RequestOutbox outbox, final int size, final long oldest)
     {
+        if (window.batchLength(nextToSend, size) > links.maxCommandLength() - RequestEncoder.MAX_EXTRA_HEAD_LENGTH)
+        {
+            // It waits until it can be sent with the shorter head of the narrow window.
+            return false;
+        }
         wide.onSent(nextToSend + size - 1);
         return outbox.sendAppendWide(sessionId, nextToSend - sessionBase, oldest - sessionBase, window.buffer(),
+            window.offset(nextToSend) - RequestWindow.HEAD_LENGTH, window.batchLength(nextToSend, size));
+    }
+
+    private int maxBatchLength()
+    {
+        final int extra = window.isTagged(nextToSend) ? RequestEncoder.MAX_EXTRA_HEAD_LENGTH : 0;
+        return links.maxBatchLength(members.leader()) - extra;
+    }
+
+    /** Follows the rules of {@link #sendAtomic} and {@link #sendWide}. {@code oldest} is 0 within the narrow window. */
+    private boolean sendTagged(final int size, final long oldest, final long limit, final int maxCommandLength)
+    {
+        final boolean isAtomic = window.atomicSize(nextToSend) > 1;
+        final boolean fits = nextToSend + size <= limit || nextToSend == window.firstRequestId();
+        if (!members.takesSubjects() || window.weight(nextToSend) > maxCommandLength || !fits ||
+            isAtomic && oldest != 0)
+        {
+            return false;
+        }
+        if (oldest != 0)
+        {
+            wide.onSent(nextToSend - 1 + size);
+        }
+        return links.outbox(members.leader()).sendAppendTagged(sessionId, numberOf(nextToSend),
+            oldest == 0 ? 0 : oldest - sessionBase, isAtomic, window.buffer(),
             window.offset(nextToSend) - RequestWindow.HEAD_LENGTH, window.batchLength(nextToSend, size));
     }
 

@@ -44,6 +44,8 @@ final class RequestWindow
     private int byteMask;
     private long[] positions;
     private int[] lengths;
+    private boolean[] areTagged;
+    private boolean isAddingTagged;
     private UnsafeBuffer bytes;
     private long firstRequestId = 1;
     private long nextRequestId = 1;
@@ -57,6 +59,7 @@ final class RequestWindow
         this.maxBytes = maxBytes;
         positions = new long[Math.min(maxRequests, MIN_REQUESTS)];
         lengths = new int[positions.length];
+        areTagged = new boolean[positions.length];
         requestMask = positions.length - 1;
         bytes = new UnsafeBuffer(ByteBuffer.allocateDirect(Math.min(maxBytes, MIN_BYTES)));
         byteMask = bytes.capacity() - 1;
@@ -73,6 +76,17 @@ final class RequestWindow
     boolean canHold(final int listLength, final int count)
     {
         return count < maxRequests && listLength <= maxBytes;
+    }
+
+    /** Sets whether the requests that are added from now on are {@link io.synod.protocol.TaggedCommand}s. */
+    void tagNext(final boolean isTagged)
+    {
+        isAddingTagged = isTagged;
+    }
+
+    boolean isTagged(final long requestId)
+    {
+        return areTagged[(int)requestId & requestMask];
     }
 
     /** Adds a request. Returns its id, or 0 if the window is full. */
@@ -96,6 +110,7 @@ final class RequestWindow
         final int i = (int)nextRequestId & requestMask;
         positions[i] = position;
         lengths[i] = length;
+        areTagged[i] = isAddingTagged;
         final int index = (int)(position & byteMask);
         bytes.putInt(index, length, ByteOrder.LITTLE_ENDIAN);
         bytes.putBytes(index + HEAD_LENGTH, buffer, offset, length);
@@ -127,6 +142,7 @@ final class RequestWindow
         for (nextRequestId = firstId; nextRequestId < firstId + count; nextRequestId++)
         {
             final int i = (int)nextRequestId & requestMask;
+            areTagged[i] = isAddingTagged;
             positions[i] = position;
             lengths[i] = CommandList.lengthAt(bytes, (int)(position & byteMask));
             position += HEAD_LENGTH + lengths[i];
@@ -180,13 +196,16 @@ final class RequestWindow
         }
         final long[] morePositions = new long[2 * positions.length];
         final int[] moreLengths = new int[morePositions.length];
+        final boolean[] moreTagged = new boolean[morePositions.length];
         for (long id = firstRequestId; id < nextRequestId; id++)
         {
             morePositions[(int)id & morePositions.length - 1] = positions[(int)id & requestMask];
             moreLengths[(int)id & moreLengths.length - 1] = lengths[(int)id & requestMask];
+            moreTagged[(int)id & moreTagged.length - 1] = isTagged(id);
         }
         positions = morePositions;
         lengths = moreLengths;
+        areTagged = moreTagged;
         requestMask = positions.length - 1;
         return true;
     }
@@ -291,7 +310,8 @@ final class RequestWindow
         // A batch must be contiguous, so it cannot wrap around the end of the ring.
         final long end = Math.min(from + maxLength, (from | byteMask) + 1);
         long next = requestId + 1;
-        while (next < limit && length(next) <= maxCommandLength && end(next) <= end)
+        while (next < limit && length(next) <= maxCommandLength && end(next) <= end &&
+            isTagged(next) == isTagged(requestId))
         {
             next++;
         }

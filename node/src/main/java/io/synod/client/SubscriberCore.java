@@ -7,6 +7,7 @@ import org.agrona.ExpandableDirectByteBuffer;
 import io.synod.CommandHandler;
 import io.synod.annotation.Internal;
 import io.synod.protocol.MemberSet;
+import io.synod.support.SubjectFilter;
 import io.synod.transport.client.BatchCursor;
 import io.synod.transport.client.CommandsInbox;
 import io.synod.transport.client.MemberState;
@@ -38,6 +39,10 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     private long assembledLimit;
     private long assembledSequence;
     private int assembledLength;
+    private int assembledFrom = Members.NOBODY;
+    /** Null for all commands. */
+    private SubjectFilter filter;
+    private long skipped;
     private long nextSequence;
     private int serving;
     private long subscriptionId;
@@ -216,7 +221,9 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
             firstSequence = truncations.firstSequence(nextSequence, nowNs);
             return 0;
         }
-        if (!links.outbox(serving).sendSubscribe(subscriptionId + 1, nextSequence))
+        if (filter != null && members.knowsFilters(serving) ?
+            !links.outbox(serving).sendSubscribeFiltered(subscriptionId + 1, nextSequence, filter) :
+            !links.outbox(serving).sendSubscribe(subscriptionId + 1, nextSequence))
         {
             return 0;
         }
@@ -256,6 +263,18 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
         return nextSequence;
     }
 
+    /** Delivers only the commands that pass a filter, which may be null. Call this before all else. */
+    public void filter(final SubjectFilter newFilter)
+    {
+        filter = newFilter;
+    }
+
+    /** A number that grows by one with each command that was delivered. */
+    public long deliveries()
+    {
+        return nextSequence - skipped;
+    }
+
     /**
      * Takes the next commands from any attempt, because decided commands are the same on all members. What is on its
      * way when an attempt ends delays the next attempt, so discarding it could prevent all progress on a narrow link.
@@ -274,6 +293,12 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
         }
         members.onCommands(memberId);
         damagedAt = isWanted ? MemberSet.without(damagedAt, memberId) : damagedAt;
+        if (filter != null && memberId != assembledFrom)
+        {
+            // A member without filters has other bytes for the same sequences.
+            assembledFrom = memberId;
+            assembledSequence = 0;
+        }
         if (followsGap(part))
         {
             // If commands of the current attempt were lost in transit, subscribe again from the next one.
@@ -336,12 +361,36 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
 
     private boolean deliver(final DirectBuffer buffer, final int offset, final int length, final CommandsPart part)
     {
+        if (filter != null)
+        {
+            cursor.wrap(buffer, offset, length, part.firstSequence());
+            return deliverMatches(part);
+        }
         cursor.wrap(buffer, offset, length, part.firstSequence()).skipTo(nextSequence);
         while (deliveriesLeft > 0 && cursor.next())
         {
             cursor.handTo(handler, part.timeNs());
             nextSequence++;
             deliveriesLeft--;
+        }
+        return isDelivered(part);
+    }
+
+    /** The position advances only while commands may be delivered, and so only in the application's polls. */
+    private boolean deliverMatches(final CommandsPart part)
+    {
+        while (deliveriesLeft > 0 && !isDelivered(part))
+        {
+            final boolean isMatch = cursor.nextMatch(filter, nextSequence);
+            final long next = isMatch ? cursor.sequence() : part.firstSequence() + part.commandCount();
+            skipped += next - nextSequence;
+            nextSequence = next;
+            if (isMatch)
+            {
+                cursor.handTo(handler, part.timeNs());
+                nextSequence = next + 1;
+                deliveriesLeft -= 1;
+            }
         }
         return isDelivered(part);
     }

@@ -10,7 +10,7 @@ import io.synod.transport.client.SubscriptionCredit;
 final class Feed
 {
     final long subscriptionId;
-    private final LogCursor cursor;
+    private FeedCursor cursor;
     private final CommandsOutbox outbox;
     private final int maxPartLength;
     private final Entry entry = new Entry();
@@ -23,7 +23,6 @@ final class Feed
 
     Feed(
         final long subscriptionId,
-        final LogCursor cursor,
         final CommandsOutbox outbox,
         final int maxPartLength,
         final boolean usesCredit)
@@ -31,14 +30,13 @@ final class Feed
         this.usesCredit = usesCredit;
         byteLimit = usesCredit ? SubscriptionCredit.INITIAL : Long.MAX_VALUE;
         this.subscriptionId = subscriptionId;
-        this.cursor = cursor;
         this.outbox = outbox;
         this.maxPartLength = maxPartLength;
     }
 
-    void seek(final long fromSequence)
+    void seek(final FeedCursor start)
     {
-        cursor.seek(fromSequence);
+        cursor = start;
         partOffset = 0;
     }
 
@@ -50,6 +48,7 @@ final class Feed
     /** Sends up to {@code partLimit} parts. After {@code heartbeatNs} without commands it sends a heartbeat. */
     int work(final long decidedThrough, final int partLimit, final long nowNs, final long heartbeatNs)
     {
+        cursor.beginTurn(nowNs);
         int sent = 0;
         while (sent < partLimit && spent < byteLimit && cursor.read(decidedThrough, entry))
         {
@@ -77,6 +76,12 @@ final class Feed
             return usesCredit ? 1 : 0;
         }
         return sent;
+    }
+
+    /** Whether the last {@link #work} has read entries that it did not send, so that more may be waiting. */
+    boolean hasScanned()
+    {
+        return cursor.hasScanned();
     }
 
     /**

@@ -25,6 +25,7 @@ public final class FeedTable
     private static final long LONG_AGO = Long.MIN_VALUE / 2;
 
     private final EntryReader reader;
+    private final BatchRewriter rewriter = new BatchRewriter();
     private final int maxPartLength;
     private final long heartbeatNs;
     private final boolean hasCredit;
@@ -71,6 +72,16 @@ public final class FeedTable
     public void subscribe(
         final long connectionId, final CommandsOutbox outbox, final long subscriptionId, final long fromSequence)
     {
+        subscribe(connectionId, outbox, subscriptionId, fromSequence, Selection.ALL);
+    }
+
+    public void subscribe(
+        final long connectionId,
+        final CommandsOutbox outbox,
+        final long subscriptionId,
+        final long fromSequence,
+        final Selection selection)
+    {
         ClientFeeds client = find(connectionId);
         if (client == null)
         {
@@ -101,11 +112,11 @@ public final class FeedTable
         }
         if (feed == null)
         {
-            feed = new Feed(subscriptionId, new LogCursor(reader), client.outbox, maxPartLength, hasCredit);
+            feed = new Feed(subscriptionId,  client.outbox, maxPartLength, hasCredit);
             client.feeds.add(feed);
             feedCount++;
         }
-        feed.seek(fromSequence);
+        feed.seek(new FeedCursor(reader, rewriter, selection, fromSequence));
     }
 
     /** Raises a subscription's limit: see {@link io.synod.transport.client.SubscriptionCredit}. */
@@ -162,6 +173,7 @@ public final class FeedTable
             {
                 final Feed feed = client.feeds.get(k);
                 sent += feed.work(decidedThrough, PARTS_PER_TURN, nowNs, heartbeatNs);
+                sent += feed.hasScanned() ? 1 : 0;
                 if (feed.hasEnded() && reportEnd(client, feed, nowNs))
                 {
                     client.feeds.remove(k);

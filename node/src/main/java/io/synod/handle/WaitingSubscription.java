@@ -11,6 +11,8 @@ import io.synod.failure.Reason;
 /** A subscription whose blocking poll sleeps until it is woken. It releases its {@link UseLock} while it sleeps. */
 public abstract class WaitingSubscription extends ExclusiveHandle implements Subscription
 {
+    private boolean returnsOnSkip;
+
     /**
      * Waits until a poll may have something to report: a command, a failure, or that the subscription is closed. Also
      * returns on an interrupt, and may return early. Never calls the handler.
@@ -42,8 +44,9 @@ public abstract class WaitingSubscription extends ExclusiveHandle implements Sub
             {
                 throw new InterruptedException("interrupted while waiting for command " + nextSequence());
             }
+            final long before = returnsOnSkip ? nextSequence() : 0;
             final int delivered = poll(limit);
-            if (delivered > 0)
+            if (delivered > 0 || returnsOnSkip && nextSequence() != before)
             {
                 return delivered;
             }
@@ -65,5 +68,11 @@ public abstract class WaitingSubscription extends ExclusiveHandle implements Sub
     public final boolean isClosed()
     {
         return use.isEnding();
+    }
+
+    @Override
+    public void returnOnSkip()
+    {
+        returnsOnSkip = true;
     }
 }

@@ -17,6 +17,7 @@ import io.synod.feed.EntryReader;
 import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.Entry;
 import io.synod.protocol.EntryKind;
+import io.synod.protocol.Rejection;
 import io.synod.protocol.Slot;
 import io.synod.protocol.Verify;
 import io.synod.protocol.VersionDescriptor;
@@ -240,6 +241,15 @@ public final class Applier
         else if (entry.kind() == EntryKind.SESSION_CLOSE)
         {
             answers.close(BatchDescriptor.sessionId(entry.buffer(), entry.offset()));
+        }
+        else if (entry.kind() == EntryKind.REJECTION)
+        {
+            // The cache would take a gap for lost answers. The client ignores these, because it gets the rejection.
+            for (int i = 0; i < Rejection.count(entry.buffer(), entry.offset()); i++)
+            {
+                answers.add(BatchDescriptor.sessionId(entry.buffer(), entry.offset()),
+                    BatchDescriptor.requestId(entry.buffer(), entry.offset()) + i, AnswerLimits.SKIPPED, EMPTY, 0, 0);
+            }
         }
     }
 

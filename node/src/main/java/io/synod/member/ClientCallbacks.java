@@ -39,6 +39,11 @@ final class ClientCallbacks implements MemberServices
         this.limit = limit;
         links = member.links;
         level = member.wiring.gate().records().level();
+        if (member.journal.hasSubjects())
+        {
+            // A cluster that was restored from a backup has no other record of that.
+            level.raiseTo(FeatureLevel.RELEASE_1_1);
+        }
     }
 
     /** Call this before the first step. The parts exist only after the service, which needs these callbacks. */
@@ -70,6 +75,12 @@ final class ClientCallbacks implements MemberServices
     public boolean hasWideWindows()
     {
         return level.get() >= FeatureLevel.RELEASE_1_1;
+    }
+
+    @Override
+    public boolean requireSubjects()
+    {
+        return level.require(FeatureLevel.RELEASE_1_1);
     }
 
     @Override

@@ -34,6 +34,7 @@ import io.synod.member.storage.MemberSnapshots;
 import io.synod.protocol.MemberSet;
 import io.synod.snapshot.SnapshotScan;
 import io.synod.spi.JournalSubscription;
+import io.synod.support.SubjectFilter;
 import io.synod.transport.aeron.Sleeper;
 
 /**
@@ -206,6 +207,13 @@ public final class Member implements AutoCloseable
      */
     public JournalSubscription subscribe(final long fromSequence, final CommandHandler handler)
     {
+        return subscribe(fromSequence, null, handler);
+    }
+
+    /** The filter is null for all commands. */
+    public JournalSubscription subscribe(
+        final long fromSequence, final SubjectFilter filter, final CommandHandler handler)
+    {
         final JournalReader reader = journal.newReader();
         final Consumer<LocalSubscription> onClose = closed ->
         {
@@ -213,7 +221,7 @@ public final class Member implements AutoCloseable
             reader.close();
         };
         final LocalSubscription subscription = new LocalSubscription(
-            entries(reader), waiters, fromSequence, handler, onClose);
+            entries(reader), waiters, fromSequence, filter, handler, onClose);
         subscriptions.add(subscription);
         if (isClosed)
         {

@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 
+import io.synod.Append;
 import io.synod.Appender;
 import io.synod.CommandHandler;
 import io.synod.Consistency;
@@ -24,6 +25,7 @@ import io.synod.client.futures.Request;
 import io.synod.client.futures.RequestQueue;
 import io.synod.client.logs.LogAccess;
 import io.synod.client.logs.Starts;
+import io.synod.support.SubjectFilter;
 import io.synod.transport.keys.Party.Right;
 
 /**
@@ -111,13 +113,31 @@ public abstract class FutureLog implements OrderedLog
     @Override
     public Subscription subscribe(final long fromSequence, final CommandHandler handler)
     {
-        return access().subscribe(this, fromSequence, handler);
+        return subscribe(fromSequence, null, handler);
+    }
+
+    /** The filter is null for all commands. */
+    Subscription subscribe(final long fromSequence, final SubjectFilter filter, final CommandHandler handler)
+    {
+        return access().subscribe(this, fromSequence, filter, handler);
+    }
+
+    @Override
+    public OrderedLog filter(final String... patterns)
+    {
+        return new FilteredLog(this, SubjectFilter.of(patterns));
+    }
+
+    @Override
+    public boolean isOwn(final long sessionId)
+    {
+        return access().isOwn(sessionId);
     }
 
     @Override
     public Subscription subscribe(final String name, final long fromSequence, final CommandHandler handler)
     {
-        return access().subscribe(this, name, fromSequence, handler);
+        return access().subscribe(this, name, fromSequence, null, handler);
     }
 
     @Override
@@ -157,6 +177,18 @@ public abstract class FutureLog implements OrderedLog
     public CompletableFuture<Long> appendAllAsync(final List<byte[]> commands)
     {
         return commands().tryAdd(Request.atomic(commands));
+    }
+
+    @Override
+    public CompletableFuture<Long> publish(final Append append) throws InterruptedException
+    {
+        return commands().add(Request.tagged(append));
+    }
+
+    @Override
+    public CompletableFuture<Long> publishAsync(final Append append)
+    {
+        return commands().tryAdd(Request.tagged(append));
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.synod.client.futures.LoopPolling;
 import io.synod.client.logs.LogAccess;
 import io.synod.failure.Reason;
 import io.synod.handle.Handle;
+import io.synod.support.SubjectFilter;
 
 /**
  * A view of a node's log for servers that run on an event loop. The loop's thread sends the requests of {@code append},
@@ -116,6 +117,12 @@ public final class LoopLog extends FutureLog
     public Subscription subscribe(final long fromSequence, final CommandHandler handler)
     {
         return node.subscribe(fromSequence, handler);
+    }
+
+    @Override
+    Subscription subscribe(final long fromSequence, final SubjectFilter filter, final CommandHandler handler)
+    {
+        return node.subscribe(fromSequence, filter, handler);
     }
 
     @Override

@@ -42,6 +42,7 @@ import io.synod.runtime.LibraryVersions;
 import io.synod.spi.GatewayTools;
 import io.synod.spi.LocalMember;
 import io.synod.spi.LocalReplica;
+import io.synod.support.SubjectFilter;
 import io.synod.transport.FieldRules;
 import io.synod.transport.aeron.ListenAddress;
 import io.synod.transport.aeron.TransportConfig;
@@ -253,9 +254,15 @@ public final class SynodNode extends MainLog
     @Override
     public Subscription subscribe(final long fromSequence, final CommandHandler handler)
     {
+        return subscribe(fromSequence, null, handler);
+    }
+
+    @Override
+    Subscription subscribe(final long fromSequence, final SubjectFilter filter, final CommandHandler handler)
+    {
         SubscriptionNames.check(fromSequence);
         connector.refuseIfClosed();
-        return process.member().subscribe(fromSequence, handler);
+        return process.member().subscribe(fromSequence, filter, handler);
     }
 
     /**

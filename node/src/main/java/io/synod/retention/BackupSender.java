@@ -2,6 +2,7 @@
 package io.synod.retention;
 
 import java.io.IOException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -42,14 +43,15 @@ public final class BackupSender implements AutoCloseable
 
     /** The parts of a member that a backup is made of. */
     public record Parts(
-        SnapshotStore store, SnapshotMailbox mailbox, EntryReader log, Consumer<Throwable> reports, Skips skips)
+        SnapshotStore store, SnapshotMailbox mailbox, EntryReader log, Consumer<Throwable> reports, Skips skips,
+        BooleanSupplier hasSubjects)
     {
         /** The parts of a member that has no directory. */
         public Parts(
             final SnapshotStore store, final SnapshotMailbox mailbox, final EntryReader log,
             final Consumer<Throwable> reports)
         {
-            this(store, mailbox, log, reports, () -> SkippedLines.NONE);
+            this(store, mailbox, log, reports, () -> SkippedLines.NONE, () -> false);
         }
     }
 
@@ -272,7 +274,8 @@ public final class BackupSender implements AutoCloseable
         }
         return new BackupSource(
             new BackupHead(clusterId, wallClockMs.getAsLong(), firstSlot, decidedThrough,
-                snapshot == null ? null : snapshot.info()).with(skipped),
+                snapshot == null ? null : snapshot.info()).with(skipped)
+                .withSubjects(parts.hasSubjects.getAsBoolean()),
             snapshot, parts.log::read);
     }
 

@@ -8,6 +8,7 @@ import org.agrona.DirectBuffer;
 
 import io.synod.protocol.CommandList;
 import io.synod.protocol.Proposal;
+import io.synod.protocol.Rejection;
 import io.synod.protocol.Role;
 import io.synod.replica.Replica;
 
@@ -30,6 +31,7 @@ final class ClientAppends
     private final ClientThrottle throttle;
     private final Consumer<String> onThrottled;
     private final CommandSubstitution.Check admission;
+    private final CommandSubstitution.Check taggedAdmission;
     private final boolean isNamedLog;
     private long commands;
 
@@ -53,6 +55,7 @@ final class ClientAppends
         onThrottled = services::onRefused;
         admission = (buffer, offset, length) ->
             Objects.requireNonNullElse(services.refusalOf(buffer, offset, length), buffer);
+        taggedAdmission = CommandSubstitution.ofTagged(admission);
     }
 
     /** The number of commands that the replica has accepted. */
@@ -62,7 +65,7 @@ final class ClientAppends
     }
 
     /**
-     * Offers one command, or a {@link CommandList} if the count is above 1.
+     * Offers one command, or a {@link CommandList} if the count is above 1 or the commands are tagged.
      *
      * @return false if the request must stay in its stream, and be delivered again.
      */
@@ -71,6 +74,7 @@ final class ClientAppends
         final long sessionId,
         final long requestId,
         final int count,
+        final boolean isTagged,
         final DirectBuffer buffer,
         final int offset,
         final int length,
@@ -99,11 +103,12 @@ final class ClientAppends
             return onNoCapacity(connection, requestId, nowNs);
         }
         final long result = requestId > connection.ackedThrough + windowOf(connection) ?
-            replies.tooMany(sessionId) : count == 1 ? offer(sessionId, requestId, buffer, offset, length) :
+            replies.tooMany(sessionId) : isTagged ? offerTagged(connection, requestId, buffer, offset, length) :
+            count == 1 ? offer(sessionId, requestId, buffer, offset, length) :
             offerAll(connection, requestId, buffer, offset, length);
         if (result > 0)
         {
-            commands += count;
+            commands += Rejection.isRejection(result) ? 0 : count;
             if (isThrottled)
             {
                 throttle.onAppended(services.client(), count, length, nowNs);
@@ -128,18 +133,22 @@ final class ClientAppends
         final long connectionId,
         final long sessionId,
         final long firstRequestId,
+        final boolean isTagged,
         final DirectBuffer list,
         final int offset,
         final int length)
     {
         final Connection connection = connections.served(connectionId);
         if (connection == null || connection.sessionId != sessionId || connection.takenThrough != firstRequestId - 1 ||
-            !throttle.isOff() || services.checksCommands() || services.checkHoldsCommand())
+            !throttle.isOff() || services.checksCommands() || services.checkHoldsCommand() ||
+            isTagged && !services.requireSubjects())
         {
             return 0;
         }
         final int maxCount = (int)Math.max(0, connection.ackedThrough + windowOf(connection) - connection.takenThrough);
-        final int count = replica.offerRun(sessionId, firstRequestId, list, offset, length, maxCount);
+        final int count = isTagged ?
+            replica.offerTaggedRun(sessionId, firstRequestId, list, offset, length, maxCount) :
+            replica.offerRun(sessionId, firstRequestId, list, offset, length, maxCount);
         if (count > 0)
         {
             commands += count;
@@ -219,6 +228,23 @@ final class ClientAppends
         // that, and would resend the list forever.
         connection.isCloseWanted |= result == Proposal.TOO_LONG;
         return result;
+    }
+
+    private long offerTagged(
+        final Connection connection, final long requestId, final DirectBuffer list, final int offset, final int length)
+    {
+        if (replica.role() != Role.LEADER || !services.requireSubjects())
+        {
+            // The member's state then tells the client which of the two is the case.
+            return Proposal.NOT_LEADER;
+        }
+        final DirectBuffer checked =
+            services.checksCommands() ? CommandSubstitution.in(list, offset, length, taggedAdmission) : list;
+        final long outcome = replica.offerTagged(connection.sessionId, requestId,
+            checked, checked == list ? offset : 0, checked == list ? length : checked.capacity());
+        // As in offerAll.
+        connection.isCloseWanted |= outcome == Proposal.TOO_LONG;
+        return outcome;
     }
 
     private boolean onNotTaken(final Connection connection, final long sessionId, final long result, final long nowNs)

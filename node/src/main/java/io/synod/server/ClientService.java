@@ -7,6 +7,7 @@ import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 
 import io.synod.desk.DeskConfig;
+import io.synod.feed.Selection;
 import io.synod.protocol.CommandList;
 import io.synod.protocol.Proposal;
 import io.synod.protocol.Role;
@@ -14,9 +15,11 @@ import io.synod.replica.Replica;
 import io.synod.server.PendingProposal.Kind;
 import io.synod.session.Claimant;
 import io.synod.session.ProducerClaim;
+import io.synod.support.SubjectFilter;
 import io.synod.transport.client.Alarm;
 import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.MemberOrder;
+import io.synod.transport.client.MemberState;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.RunInbox;
 import io.synod.transport.client.SkipRequest;
@@ -294,7 +297,7 @@ public final class ClientService implements RunInbox
         final int offset,
         final int length)
     {
-        return appends.append(connectionId, sessionId, requestId, 1, buffer, offset, length, nowNs);
+        return appends.append(connectionId, sessionId, requestId, 1, false, buffer, offset, length, nowNs);
     }
 
     @Override
@@ -306,7 +309,19 @@ public final class ClientService implements RunInbox
         final int offset,
         final int length)
     {
-        return appends.appendRun(connectionId, sessionId, firstRequestId, list, offset, length);
+        return appends.appendRun(connectionId, sessionId, firstRequestId, false, list, offset, length);
+    }
+
+    @Override
+    public int onTaggedRun(
+        final long connectionId,
+        final long sessionId,
+        final long firstRequestId,
+        final DirectBuffer list,
+        final int offset,
+        final int length)
+    {
+        return appends.appendRun(connectionId, sessionId, firstRequestId, true, list, offset, length);
     }
 
     @Override
@@ -319,7 +334,20 @@ public final class ClientService implements RunInbox
         final int length)
     {
         final int count = CommandList.count(list, offset, length);
-        return appends.append(connectionId, sessionId, requestId, count, list, offset, length, nowNs);
+        return appends.append(connectionId, sessionId, requestId, count, false, list, offset, length, nowNs);
+    }
+
+    @Override
+    public boolean onAppendTagged(
+        final long connectionId,
+        final long sessionId,
+        final long requestId,
+        final DirectBuffer list,
+        final int offset,
+        final int length)
+    {
+        final int commands = CommandList.count(list, offset, length);
+        return appends.append(connectionId, sessionId, requestId, commands, true, list, offset, length, nowNs);
     }
 
     @Override
@@ -404,9 +432,17 @@ public final class ClientService implements RunInbox
     @Override
     public void onSubscribe(final long connectionId, final long subscriptionId, final long fromSequence)
     {
+        onSubscribeFiltered(connectionId, subscriptionId, fromSequence, null);
+    }
+
+    @Override
+    public void onSubscribeFiltered(
+        final long connectionId, final long subscriptionId, final long fromSequence, final SubjectFilter filter)
+    {
         if (readers.admits(connectionId, nowNs))
         {
-            feeds.subscribe(connectionId, subscriptionId, fromSequence);
+            final boolean readsSubjects = connections.find(connectionId).version >= MemberState.SUBJECTS_SINCE_VERSION;
+            feeds.subscribe(connectionId, subscriptionId, fromSequence, new Selection(filter, readsSubjects));
         }
     }
 

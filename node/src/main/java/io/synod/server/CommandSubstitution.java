@@ -8,6 +8,7 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.protocol.CommandList;
+import io.synod.protocol.TaggedCommand;
 
 /** Checks the commands of an atomic append one by one. The check may keep, replace or reject each command. */
 final class CommandSubstitution
@@ -17,6 +18,24 @@ final class CommandSubstitution
     {
         /** Returns the same buffer to keep the command, another buffer to replace it, or null to reject it. */
         DirectBuffer apply(DirectBuffer buffer, int offset, int length);
+    }
+
+    /** Applies a check to the command in a {@link TaggedCommand}. A replacement keeps the subject and the condition. */
+    static Check ofTagged(final Check check)
+    {
+        return (buffer, offset, length) ->
+        {
+            final int tagLength = TaggedCommand.tagLength(buffer, offset + length);
+            final DirectBuffer command = check.apply(buffer, offset, length - tagLength);
+            if (command == null || command == buffer)
+            {
+                return command;
+            }
+            final UnsafeBuffer tagged = new UnsafeBuffer(new byte[command.capacity() + tagLength]);
+            tagged.putBytes(0, command, 0, command.capacity());
+            tagged.putBytes(command.capacity(), buffer, offset + length - tagLength, tagLength);
+            return tagged;
+        };
     }
 
     private CommandSubstitution()

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.server;
 
+import io.synod.feed.Selection;
 import io.synod.feed.TimeSearch;
 
 /** Receives clients' requests for subscriptions and backups, which another thread serves. */
 public interface Feeds
 {
     /** Opens a subscription at a sequence, which is at least 1, or moves an open subscription there. */
-    void subscribe(long connectionId, long subscriptionId, long fromSequence);
+    void subscribe(long connectionId, long subscriptionId, long fromSequence, Selection selection);
 
     /** Raises a subscription's limit: see {@link io.synod.transport.client.SubscriptionCredit}. */
     default void credit(final long connectionId, final long subscriptionId, final long byteLimit)

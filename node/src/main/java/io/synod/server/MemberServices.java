@@ -38,6 +38,12 @@ public interface MemberServices
         return false;
     }
 
+    /** Whether all members know subjects and conditions. If so, older members are refused from now on. */
+    default boolean requireSubjects()
+    {
+        return false;
+    }
+
     /** The protocol version that all members have reached; 0 while it is unknown. */
     default int clusterVersion()
     {

@@ -11,6 +11,7 @@ import org.agrona.DirectBuffer;
 import io.synod.Caller;
 import io.synod.protocol.SubscriptionDescriptor;
 import io.synod.session.ProducerClaim;
+import io.synod.support.SubjectFilter;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.RequestInbox;
 import io.synod.transport.client.RunInbox;
@@ -71,6 +72,7 @@ public final class RightsCheck implements RunInbox
     private final Consumer<String> reasons = this::refuse;
     private final CommandSubstitution.Check commands =
         (buffer, offset, length) -> authorized(buffer, offset, length, true);
+    private final CommandSubstitution.Check taggedCommands = CommandSubstitution.ofTagged(commands);
     /** The sender of the request being checked. */
     private Sender sender;
 
@@ -247,6 +249,22 @@ public final class RightsCheck implements RunInbox
     }
 
     @Override
+    public int onTaggedRun(
+        final long connectionId,
+        final long sessionId,
+        final long firstRequestId,
+        final DirectBuffer list,
+        final int offset,
+        final int length)
+    {
+        if (next instanceof RunInbox runs && begin(connectionId) && sender.party().isMember() && mayUse(sessionId))
+        {
+            return runs.onTaggedRun(connectionId, sessionId, firstRequestId, list, offset, length);
+        }
+        return 0;
+    }
+
+    @Override
     public boolean onAppendAtomic(
         final long connectionId,
         final long sessionId,
@@ -260,6 +278,22 @@ public final class RightsCheck implements RunInbox
         final boolean isSame = allowed == list;
         return allowed == null || next.onAppendAtomic(
             connectionId, sessionId, requestId, allowed, isSame ? offset : 0, isSame ? length : allowed.capacity());
+    }
+
+    @Override
+    public boolean onAppendTagged(
+        final long connectionId,
+        final long sessionId,
+        final long requestId,
+        final DirectBuffer list,
+        final int offset,
+        final int length)
+    {
+        final DirectBuffer allowed = begin(connectionId) && mayUse(sessionId) ?
+            CommandSubstitution.in(list, offset, length, taggedCommands) : null;
+        final boolean isUnchanged = allowed == list;
+        return allowed == null || next.onAppendTagged(connectionId, sessionId, requestId,
+            allowed, isUnchanged ? offset : 0, isUnchanged ? length : allowed.capacity());
     }
 
     @Override
@@ -303,6 +337,16 @@ public final class RightsCheck implements RunInbox
         if (begin(connectionId) && mayReadLog())
         {
             next.onSubscribe(connectionId, subscriptionId, fromSequence);
+        }
+    }
+
+    @Override
+    public void onSubscribeFiltered(
+        final long connectionId, final long subscriptionId, final long fromSequence, final SubjectFilter filter)
+    {
+        if (begin(connectionId) && mayReadLog())
+        {
+            next.onSubscribeFiltered(connectionId, subscriptionId, fromSequence, filter);
         }
     }
 

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import io.synod.AckHandler;
 import io.synod.Acknowledged;
 import io.synod.AnswerHandler;
+import io.synod.Append;
 import io.synod.Appender;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Proposal;
@@ -131,6 +132,27 @@ final class ClientCoreTest
         assertEquals(List.of("0: append 7 from 3 of 8 8"), said.take(), "a full frame waits for nobody");
         core.flush();
         assertEquals(List.of(), said.take());
+    }
+
+    @Test
+    void aSubjectWaitsForALeaderThatTakesItAndIsThenRefused()
+    {
+        final DirectBuffer list = TaggedCommands.of(Append.to("a", new byte[1]));
+        open(NONCE, 7);
+        core.offerTagged(list, list.capacity(), 1, false);
+        for (int i = 0; i < 50; i++)
+        {
+            leads(0, Ballot.pack(1, 0));
+            pass(100_000_000L);
+        }
+        assertEquals(List.of(), outcomes);
+        pass(100_000_000L);
+        assertEquals(List.of("1 refused: " + Appender.UNSUPPORTED), outcomes);
+        assertEquals(List.of(), said.take().stream().filter(request -> request.contains("tagged")).toList());
+
+        core.onMemberState(0, new MemberState().leader(Ballot.pack(1, 0), true).limits(1, 64, 4).wideWindow(32));
+        core.offerTagged(list, list.capacity(), 1, false);
+        assertEquals(List.of("0: tagged 7 from 1 of 1"), said.take());
     }
 
     @Test

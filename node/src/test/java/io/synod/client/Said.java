@@ -10,6 +10,7 @@ import org.agrona.DirectBuffer;
 
 import io.synod.protocol.CommandList;
 import io.synod.session.ProducerClaim;
+import io.synod.support.SubjectFilter;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.RequestOutbox;
 import io.synod.transport.client.SkipRequest;
@@ -194,6 +195,26 @@ final class Said implements MemberLinks
         {
             return say("wide " + sessionId + " from " + requestId + " of " + CommandList.count(list, offset, length) +
                 " after " + oldestRequestId);
+        }
+
+        @Override
+        public boolean sendAppendTagged(
+            final long sessionId,
+            final long requestId,
+            final long oldestRequestId,
+            final boolean isAtomic,
+            final DirectBuffer list,
+            final int offset,
+            final int length)
+        {
+            return say("tagged " + sessionId + " from " + requestId + " of " + CommandList.count(list, offset, length));
+        }
+
+        @Override
+        public boolean sendSubscribeFiltered(
+            final long subscriptionId, final long fromSequence, final SubjectFilter filter)
+        {
+            return say("subscribe " + subscriptionId + " from " + fromSequence + " to " + filter);
         }
 
         @Override

@@ -4,6 +4,7 @@ package io.synod.client;
 import org.agrona.DirectBuffer;
 
 import io.synod.session.ProducerClaim;
+import io.synod.support.SubjectFilter;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.RequestOutbox;
 import io.synod.transport.client.SkipRequest;
@@ -57,6 +58,25 @@ class SilentOutbox implements RequestOutbox
         final DirectBuffer list,
         final int offset,
         final int length)
+    {
+        return true;
+    }
+
+    @Override
+    public boolean sendAppendTagged(
+        final long sessionId,
+        final long requestId,
+        final long oldestRequestId,
+        final boolean isAtomic,
+        final DirectBuffer list,
+        final int offset,
+        final int length)
+    {
+        return true;
+    }
+
+    @Override
+    public boolean sendSubscribeFiltered(final long subscriptionId, final long fromSequence, final SubjectFilter filter)
     {
         return true;
     }

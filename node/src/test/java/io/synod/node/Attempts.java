@@ -8,10 +8,13 @@ import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.Append;
+import io.synod.client.TaggedCommands;
 import io.synod.client.aeron.RawClient;
 import io.synod.client.aeron.RawClient.Line;
 import io.synod.protocol.CommandList;
 import io.synod.session.ProducerClaim;
+import io.synod.support.SubjectFilter;
 import io.synod.transport.MachineStep;
 import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
@@ -213,6 +216,21 @@ final class Attempts
         final DirectBuffer list = CommandList.of(command.getBytes(US_ASCII));
         ownLine().send(to -> to.sendAppendWide(session.id, 1, 1, list, 0, list.capacity()));
         return () -> machine.applied.contains(command);
+    }
+
+    BooleanSupplier appendTagged(final Session session, final String start)
+    {
+        final String command = start + NUMBERS.incrementAndGet();
+        final DirectBuffer list = TaggedCommands.of(Append.to("app/subject", command.getBytes(US_ASCII)));
+        ownLine().send(to -> to.sendAppendTagged(session.id, 1, 0, false, list, 0, list.capacity()));
+        return () -> machine.applied.contains(command);
+    }
+
+    BooleanSupplier subscribeFiltered()
+    {
+        final Line own = ownLine();
+        own.send(to -> to.sendSubscribeFiltered(1, 1, SubjectFilter.of("*")));
+        return gets(own, "onCommands", 1L);
     }
 
     /** The first command is allowed to everyone who may append. */

@@ -12,6 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 import io.synod.desk.DeskConfig;
+import io.synod.feed.Selection;
 import io.synod.feed.TimeSearch;
 import io.synod.fuzz.FuzzTarget;
 import io.synod.fuzz.Messages;
@@ -176,7 +177,8 @@ class ClientRequestsFuzzTest extends FuzzTarget
     private static final class NoFeeds implements Feeds
     {
         @Override
-        public void subscribe(final long connectionId, final long subscriptionId, final long fromSequence)
+        public void subscribe(
+            final long connectionId, final long subscriptionId, final long fromSequence, final Selection selection)
         {
             assertTrue(fromSequence >= 0);
         }

@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 import io.synod.desk.DeskConfig;
+import io.synod.feed.Selection;
 import io.synod.feed.TimeSearch;
 import io.synod.protocol.ConfigException;
 import io.synod.quorum.Membership;
@@ -93,7 +94,8 @@ final class ReaderLevelTest implements MemberServices, Feeds
     }
 
     @Override
-    public void subscribe(final long connectionId, final long subscriptionId, final long fromSequence)
+    public void subscribe(
+        final long connectionId, final long subscriptionId, final long fromSequence, final Selection selection)
     {
         served.add("subscribe " + connectionId);
     }

@@ -16,7 +16,10 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
+import io.synod.Append;
+import io.synod.client.TaggedCommands;
 import io.synod.session.ProducerClaim;
+import io.synod.support.SubjectFilter;
 import io.synod.transport.MachineStep;
 import io.synod.transport.client.LogNote;
 import io.synod.transport.client.MemberChange;
@@ -44,12 +47,13 @@ final class RightsCheckTest
         Stream.of("onConnect", "onDisconnect", "onKeepAlive", "onUnsubscribe", "onAskStatus")
             .forEach(name -> NEEDED.put(name, null));
         Stream.of("onOpenSession", "onOpenProducer", "onAppend", "onAppendAtomic", "onAppendWide", "onCloseSession",
-            "onAskAnswers")
+            "onAskAnswers", "onAppendTagged")
             .forEach(name -> NEEDED.put(name, Right.APPEND));
         Stream.of("onSubscribe", "onCredit", "onAskMachine", "onAskPosition", "onAskStart", "onSavePosition")
             .forEach(name -> NEEDED.put(name, Right.READ));
         Stream.of("onTakeSnapshot", "onAskBackup", "onChangeMember", "onAssignSubscription", "onActivateVersions")
             .forEach(name -> NEEDED.put(name, Right.ADMINISTER));
+        NEEDED.put("onSubscribeFiltered", Right.READ);
         NEEDED.put("onSkip", Right.ADMINISTER);
     }
 
@@ -146,7 +150,7 @@ final class RightsCheckTest
         final LogScope log = LogScope.named("billing/eu");
 
         assertEquals(needing(Right.APPEND), allowed(log, "append", "billing/"));
-        assertEquals(List.of("", ""), prefixes);
+        assertEquals(List.of("", "", ""), prefixes);
         assertEquals(needing(Right.READ), allowed(log, "read", "billing/"));
         assertEquals(needing(null, "onTakeSnapshot", "onAssignSubscription", "onActivateVersions", "onSkip"),
             allowed(log, "administer", "billing/"));
@@ -165,7 +169,7 @@ final class RightsCheckTest
         for (final LogScope scope : List.of(LogScope.DEFAULT, LogScope.CATALOG, LogScope.named("any")))
         {
             assertEquals(NEEDED.keySet(), allowed(scope, ALL, Party.ALL_LOGS), scope::toString);
-            assertEquals(List.of("", "", ""), prefixes);
+            assertEquals(List.of("", "", "", ""), prefixes);
         }
     }
 
@@ -173,7 +177,7 @@ final class RightsCheckTest
     void theCatalogServesAPrefixOnlyThroughItsStateMachine() throws Exception
     {
         assertEquals(needing(Right.APPEND, "onAskMachine"), allowed(LogScope.CATALOG, ALL, "billing/"));
-        assertEquals(List.of("billing/", "billing/", "billing/"), prefixes);
+        assertEquals(List.of("billing/", "billing/", "billing/", "billing/"), prefixes);
         assertEquals(needing(Right.APPEND, "onAskMachine"), allowed(LogScope.CATALOG, "read", "billing/"));
     }
 
@@ -226,7 +230,7 @@ final class RightsCheckTest
         assertEquals(needing(Right.READ), allowed(LogScope.named("orders/0"), "consume=orders:a"));
         assertEquals(needing(null, "onOpenSession", "onOpenProducer", "onCloseSession", "onAskAnswers",
             "onAppendWide"), allowed(groups, "consume=orders:a consume=orders:b consume=other:c"));
-        assertEquals(List.of("a/ b/", "a/ b/", "a/ b/"), prefixes);
+        assertEquals(List.of("a/ b/", "a/ b/", "a/ b/", "a/ b/"), prefixes);
         assertFalse(groups.mayReadLog(party));
         assertEquals(Set.of(), allowed(groups, "produce=orders consume=orders"));
 
@@ -256,6 +260,7 @@ final class RightsCheckTest
             type == long.class ? 1L :
             type == int.class ? 0 :
             type == String.class ? "billing" :
+            type == SubjectFilter.class ? SubjectFilter.of("*") :
             type == SkipRequest.class ? new SkipRequest(0, new MachineStep(false, 1, 1, 1), true) :
             type == ProducerClaim.class ? new ProducerClaim("billing", ProducerClaim.Mode.NEXT, 1, 1, 0, 1) :
             type == MemberOrder.class ? new MemberOrder(MemberChange.REMOVE, 1) : (Object)new UnsafeBuffer(new byte[8]))
@@ -264,6 +269,12 @@ final class RightsCheckTest
         {
             // One empty command.
             arguments[arguments.length - 1] = Integer.BYTES;
+        }
+        if ("onAppendTagged".equals(method.getName()))
+        {
+            final DirectBuffer list = TaggedCommands.of(Append.to("a", new byte[0]));
+            arguments[arguments.length - 3] = list;
+            arguments[arguments.length - 1] = list.capacity();
         }
         final Object result = method.invoke(checked, arguments);
         // The result of onAppendWide only says whether its commands follow.
@@ -329,10 +340,24 @@ final class RightsCheckTest
     {
         final DirectBuffer list = new UnsafeBuffer(new byte[8]);
         assertEquals(1, ((RunInbox)checked).onAppendRun(1, 1, 1, list, 0, 8));
+        assertEquals(1, ((RunInbox)checked).onTaggedRun(1, 1, 1, list, 0, 8));
 
         party = Party.client("billing", Right.parse(ALL));
 
         assertEquals(0, ((RunInbox)checked).onAppendRun(1, 1, 1, list, 0, 8));
+        assertEquals(0, ((RunInbox)checked).onTaggedRun(1, 1, 1, list, 0, 8));
+    }
+
+    @Test
+    void aSubstituteKeepsTheSubjectAndTheCondition()
+    {
+        party = Party.client("billing", EnumSet.of(Right.APPEND), "billing/");
+        instead = new UnsafeBuffer(new byte[]{7});
+        final DirectBuffer list = TaggedCommands.of(Append.to("a", new byte[9]).unlessSubjectAfter(3));
+
+        checked.onAppendTagged(1, 1, 1, list, 0, list.capacity());
+
+        assertEquals(TaggedCommands.of(Append.to("a", new byte[]{7}).unlessSubjectAfter(3)), passedWith[3]);
     }
 
     /** Its number can be guessed, and the answers to its commands would go to whoever asks. */

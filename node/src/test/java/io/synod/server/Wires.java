@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
 
+import io.synod.feed.Selection;
 import io.synod.feed.TimeSearch;
 import io.synod.transport.client.ReplyOutbox;
 
@@ -63,7 +64,8 @@ final class Wires implements ResponseLinks, Feeds
     }
 
     @Override
-    public void subscribe(final long connectionId, final long subscriptionId, final long fromSequence)
+    public void subscribe(
+        final long connectionId, final long subscriptionId, final long fromSequence, final Selection selection)
     {
         throw new AssertionError("nobody subscribes");
     }

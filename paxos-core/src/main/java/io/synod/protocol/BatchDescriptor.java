@@ -13,11 +13,14 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  * The layout of a batch: consecutive commands, each aligned to 8 bytes.
  *
  * <pre>
- *    0               8               16      20      24
- *   +---------------+---------------+-------+-------+- - - - - - - - - - - - -+
- *   | sessionId     | requestId     | length| zero  | command ...  | 0 to 7 zeros
- *   +---------------+---------------+-------+-------+- - - - - - - - - - - - -+
+ *    0           8           16       20              21      24
+ *   +-----------+-----------+--------+---------------+-------+- - - - - - + - - - - - - + - - - - - - - +
+ *   | sessionId | requestId | length | subjectLength | flags | command ... | subject ... | 0 to 7 zeros |
+ *   +-----------+-----------+--------+---------------+-------+- - - - - - + - - - - - - + - - - - - - - +
  * </pre>
+ * <p>
+ * The flags are 0, except that the first command of a batch with subjects has 1. A batch for a filtered subscription
+ * also has <i>skips</i>, which are headers with the flags 2. Each stands for {@code requestId} commands.
  * <p>
  * All fields are little-endian. This class also defines the bodies of session entries, shown with their lengths in
  * bytes. A {@link EntryKind#SESSION_CLOSE} body is {@code sessionId(8) reason(4) zero(4)}. A {@link
@@ -42,7 +45,9 @@ public final class BatchDescriptor
 
     private static final int REQUEST_ID_OFFSET = 8;
     private static final int LENGTH_OFFSET = 16;
-    private static final int ZERO_OFFSET = 20;
+    private static final int SUBJECT_OFFSET = 20;
+    private static final int HAS_SUBJECTS = 1;
+    private static final int SKIP = 2;
 
     private BatchDescriptor()
     {
@@ -69,6 +74,51 @@ public final class BatchDescriptor
         return buffer.getInt(offset + LENGTH_OFFSET, LITTLE_ENDIAN);
     }
 
+    /** The length of the subject, which follows the command; 0 if there is none. */
+    public static int subjectLength(final DirectBuffer buffer, final int offset)
+    {
+        return buffer.getByte(offset + SUBJECT_OFFSET) & 0xff;
+    }
+
+    /** The distance from a command's header to the next one. */
+    public static int storedLength(final DirectBuffer buffer, final int offset)
+    {
+        return alignedLength(length(buffer, offset) + subjectLength(buffer, offset));
+    }
+
+    private static int flags(final DirectBuffer buffer, final int offset)
+    {
+        return buffer.getInt(offset + SUBJECT_OFFSET, LITTLE_ENDIAN) >>> Byte.SIZE;
+    }
+
+    /** Whether an entry may have commands with subjects. Releases before 1.1.0 cannot read those. */
+    public static boolean hasSubjects(final Entry entry)
+    {
+        return entry.kind() == EntryKind.BATCH && entry.length() >= HEADER_LENGTH &&
+            flags(entry.buffer(), entry.offset()) == HAS_SUBJECTS;
+    }
+
+    /** Declares the last bytes of a command, which was just written, to be its subject. */
+    public static void splitSubject(
+        final MutableDirectBuffer buffer, final int batchOffset, final int offset, final int subjectLength)
+    {
+        buffer.putInt(offset + LENGTH_OFFSET, length(buffer, offset) - subjectLength, LITTLE_ENDIAN);
+        buffer.putByte(offset + SUBJECT_OFFSET, (byte)subjectLength);
+        buffer.putByte(batchOffset + SUBJECT_OFFSET + 1, (byte)HAS_SUBJECTS);
+    }
+
+    /** Writes a skip of {@code count} commands, which takes {@link #HEADER_LENGTH} bytes. */
+    public static void putSkip(final MutableDirectBuffer buffer, final int offset, final long count)
+    {
+        putHeader(buffer, offset, 0, count, 0);
+        buffer.putByte(offset + SUBJECT_OFFSET + 1, (byte)SKIP);
+    }
+
+    public static boolean isSkip(final DirectBuffer buffer, final int offset)
+    {
+        return flags(buffer, offset) == SKIP;
+    }
+
     /** Writes the header and the trailing padding for a command of {@code length} bytes. Copy the command afterward. */
     public static void putHeader(
         final MutableDirectBuffer buffer,
@@ -82,7 +132,7 @@ public final class BatchDescriptor
         buffer.putLong(offset, sessionId, LITTLE_ENDIAN);
         buffer.putLong(offset + REQUEST_ID_OFFSET, requestId, LITTLE_ENDIAN);
         buffer.putInt(offset + LENGTH_OFFSET, length, LITTLE_ENDIAN);
-        buffer.putInt(offset + ZERO_OFFSET, 0, LITTLE_ENDIAN);
+        buffer.putInt(offset + SUBJECT_OFFSET, 0, LITTLE_ENDIAN);
     }
 
     /** Writes a {@link EntryKind#SESSION_CLOSE} body. The reason is {@link #CLOSED} or {@link #EXPIRED}. */
@@ -122,8 +172,10 @@ public final class BatchDescriptor
                 MembershipDescriptor.isWellFormed(entry.buffer(), entry.offset(), entry.length());
             case EntryKind.VERSION -> entry.commandCount() == 0 &&
                 VersionDescriptor.isWellFormed(entry.buffer(), entry.offset(), entry.length());
-            case EntryKind.SESSION_OPEN ->
-                entry.commandCount() == 0 && (entry.length() == 0 || entry.length() == OPEN_LENGTH ||
+            case EntryKind.REJECTION -> entry.commandCount() == 0 &&
+                Rejection.isWellFormed(entry.buffer(), entry.offset(), entry.length());
+            case EntryKind.SESSION_OPEN -> entry.commandCount() == 0 &&
+                (entry.length() == 0 || entry.length() == OPEN_LENGTH ||
                     ProducerDescriptor.isWellFormed(
                         entry.buffer(), entry.offset() + OPEN_LENGTH, entry.length() - OPEN_LENGTH));
             case EntryKind.NO_OP, EntryKind.RESTORED -> entry.length() == 0 && entry.commandCount() == 0;
@@ -143,7 +195,13 @@ public final class BatchDescriptor
             {
                 return false;
             }
-            at += alignedLength(commandLength);
+            final int flags = flags(buffer, offset + at);
+            if (flags != 0 && (flags != HAS_SUBJECTS || at > 0) ||
+                subjectLength(buffer, offset + at) > 0 && flags(buffer, offset) != HAS_SUBJECTS)
+            {
+                return false;
+            }
+            at += storedLength(buffer, offset + at);
             commands++;
         }
         return at == length && commands == commandCount && commands > 0;

@@ -39,6 +39,11 @@ public final class EntryKind
      * entry.
      */
     public static final byte VERSION = 8;
+    /**
+     * Uses up the requests of a conditional append that has failed; see {@link Rejection}. Releases before 1.1.0 reject
+     * this kind of entry.
+     */
+    public static final byte REJECTION = 9;
 
     private EntryKind()
     {
@@ -47,6 +52,6 @@ public final class EntryKind
     /** Whether a number from a message or a file is a kind that can be stored. {@link #FAULTY} is not. */
     public static boolean isStorable(final int kind)
     {
-        return kind >= BATCH && kind <= VERSION;
+        return kind >= BATCH && kind <= REJECTION;
     }
 }

@@ -30,7 +30,7 @@ import io.synod.session.ProducerTable;
 final class Leader extends ReplicaPart
 {
     private final Limits limits;
-    private final Proposer proposer;
+    final Proposer proposer;
     final Pipeline pipeline;
     private final PeerStreams streams;
     private final MembershipRules rules;
@@ -194,7 +194,7 @@ final class Leader extends ReplicaPart
     }
 
     /** Returns {@code WINDOW_FULL} while a lack of journal space may be temporary, and then {@code JOURNAL_FULL}. */
-    private long refusalForNoSpace()
+    long refusalForNoSpace()
     {
         return isJournalFull() ? Proposal.JOURNAL_FULL : Proposal.WINDOW_FULL;
     }
@@ -339,7 +339,7 @@ final class Leader extends ReplicaPart
         closeBatch();
     }
 
-    private void closeBatch()
+    void closeBatch()
     {
         if (proposer.isOpen())
         {
@@ -497,7 +497,7 @@ final class Leader extends ReplicaPart
         return 0;
     }
 
-    private long refusal(final int bytes)
+    long refusal(final int bytes)
     {
         return isRestoredDue() ? Proposal.WINDOW_FULL : backPressure(bytes);
     }
@@ -511,7 +511,7 @@ final class Leader extends ReplicaPart
         return pipeline.hasCapacity(bytes) && !log.gate.isFull() && !isMembershipUndecided() ? 0 : Proposal.WINDOW_FULL;
     }
 
-    private long propose(final Entry entry)
+    long propose(final Entry entry)
     {
         if (entry == null)
         {

@@ -46,6 +46,7 @@ public final class Replica extends ReplicaPart
     private final EntryRepair repair;
     private final Follower follower;
     private final Leader leader;
+    private final TaggedOffers tagged;
     private final MemberRole memberRole;
     private final ReplicaReads reads;
     private final Heartbeats heartbeats;
@@ -94,6 +95,7 @@ public final class Replica extends ReplicaPart
         follower = new Follower(this);
         final Candidate candidate = new Candidate(this);
         leader = new Leader(this, restoredSlot);
+        tagged = new TaggedOffers(leader);
         memberRole = new MemberRole(this, follower, candidate, leader, repair);
         final ReadRounds rounds =
             new ReadRounds(memberId, membership, links, lease, config.timing().heartbeatIntervalNs());
@@ -212,6 +214,33 @@ public final class Replica extends ReplicaPart
         step.begin();
         return step.end(memberRole.isLeader() ?
             leader.offerAll(sessionId, firstRequestId, list, offset, length) : Proposal.NOT_LEADER);
+    }
+
+    /**
+     * As {@link #offerAll}, for one or more well-formed {@link io.synod.protocol.TaggedCommand}s. If a condition fails,
+     * the requests are used up, and the result is a {@link io.synod.protocol.Rejection}. It becomes final like a
+     * sequence.
+     */
+    public long offerTagged(
+        final long sessionId, final long firstRequestId, final DirectBuffer list, final int offset, final int length)
+    {
+        step.begin();
+        return step.end(memberRole.isLeader() ?
+            tagged.offer(sessionId, firstRequestId, list, offset, length) : Proposal.NOT_LEADER);
+    }
+
+    /** As {@link #offerRun}, for single {@link io.synod.protocol.TaggedCommand}s, while their conditions hold. */
+    public int offerTaggedRun(
+        final long sessionId,
+        final long firstRequestId,
+        final DirectBuffer list,
+        final int offset,
+        final int length,
+        final int maxCount)
+    {
+        step.begin();
+        return (int)step.end(memberRole.isLeader() ?
+            tagged.offerRun(sessionId, firstRequestId, list, offset, length, maxCount) : 0);
     }
 
     /**
@@ -398,6 +427,7 @@ public final class Replica extends ReplicaPart
         workCount += role() == Role.FOLLOWER ? follower.fetchMissing() : 0;
         workCount += log.marks.work(space);
         workCount += log.workCopy();
+        workCount += tagged.conditions.work(memberRole.isLeader());
         workCount += memberRole.work(!heartbeats.isCampaignLimitReached());
         workCount += heartbeats.work();
         step.end();

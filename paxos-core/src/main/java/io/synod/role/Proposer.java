@@ -15,8 +15,10 @@ import io.synod.protocol.CommandList;
 import io.synod.protocol.Entry;
 import io.synod.protocol.EntryKind;
 import io.synod.protocol.Proposal;
+import io.synod.protocol.Rejection;
 import io.synod.protocol.Slot;
 import io.synod.protocol.SubscriptionDescriptor;
+import io.synod.protocol.TaggedCommand;
 import io.synod.protocol.Verify;
 import io.synod.quorum.CurrentMembership;
 import io.synod.session.ProducerTable;
@@ -135,6 +137,46 @@ public final class Proposer
         }
         add(sessionId, firstRequestId, list, offset, length, Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE);
         return nextSequence + commandCount - 1;
+    }
+
+    /**
+     * As {@link #offerAll}, for {@link TaggedCommand}s that take at most {@code bytes}. It ignores their conditions.
+     */
+    public long offerTagged(
+        final long sessionId,
+        final long firstRequestId,
+        final DirectBuffer list,
+        final int offset,
+        final int length,
+        final int bytes,
+        final long timeNs)
+    {
+        if (!isOpen && !open(bytes, timeNs))
+        {
+            return Proposal.JOURNAL_FULL;
+        }
+        int count = 0;
+        int end = offset;
+        while (end < offset + length)
+        {
+            final int from = end + CommandList.HEAD_LENGTH;
+            final int at = bodyOffset + bodyLength;
+            end = from + CommandList.lengthAt(list, end);
+            put(sessionId, firstRequestId + count++, list, from, end - TaggedCommand.TRAILER_LENGTH - from);
+            if (TaggedCommand.subjectLength(list, end) > 0)
+            {
+                BatchDescriptor.splitSubject(
+                    journal.bodyBuffer(), bodyOffset, at, TaggedCommand.subjectLength(list, end));
+            }
+        }
+        number(sessionId, firstRequestId, count);
+        return lastSequence();
+    }
+
+    /** The sequence of the chain's last command, including the open batch; 0 if there is none. */
+    public long lastSequence()
+    {
+        return nextSequence - 1 + (isOpen ? commandCount : 0);
     }
 
     /**
@@ -334,6 +376,26 @@ public final class Proposer
         }
         BatchDescriptor.putClose(journal.bodyBuffer(), offset, sessionId, reason);
         make(slot, EntryKind.SESSION_CLOSE, timeNs).body(journal.bodyBuffer(), offset, BatchDescriptor.CLOSE_LENGTH);
+        chainSessions.onEntry(entry);
+        return entry;
+    }
+
+    /** Creates an entry that uses up a session's next requests, and gives them a {@link Rejection}. */
+    public Entry makeRejection(
+        final long slot,
+        final long sessionId,
+        final long firstRequestId,
+        final int count,
+        final long rejection,
+        final long timeNs)
+    {
+        final int at = journal.openBody(Rejection.BODY_LENGTH);
+        if (at == Journal.NO_SPACE)
+        {
+            return null;
+        }
+        Rejection.put(journal.bodyBuffer(), at, sessionId, firstRequestId, count, rejection);
+        make(slot, EntryKind.REJECTION, timeNs).body(journal.bodyBuffer(), at, Rejection.BODY_LENGTH);
         chainSessions.onEntry(entry);
         return entry;
     }

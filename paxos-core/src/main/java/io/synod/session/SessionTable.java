@@ -9,6 +9,7 @@ import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.Entry;
 import io.synod.protocol.EntryKind;
 import io.synod.protocol.Proposal;
+import io.synod.protocol.Rejection;
 import io.synod.protocol.Verify;
 
 /**
@@ -209,6 +210,7 @@ public final class SessionTable
         {
             case EntryKind.BATCH -> onBatch(entry);
             case EntryKind.SESSION_OPEN -> onOpen(entry);
+            case EntryKind.REJECTION -> onRejection(entry.buffer(), entry.offset(), entry.timeNs());
             case EntryKind.SESSION_CLOSE ->
                 close(BatchDescriptor.sessionId(entry.buffer(), entry.offset()), entry.timeNs());
             default ->
@@ -337,7 +339,7 @@ public final class SessionTable
             int count = 0;
             do
             {
-                at += BatchDescriptor.alignedLength(BatchDescriptor.length(body, at));
+                at += BatchDescriptor.storedLength(body, at);
                 count++;
             }
             while (done + count < entry.commandCount() && BatchDescriptor.sessionId(body, at) == sessionId &&
@@ -345,6 +347,12 @@ public final class SessionTable
             onCommands(sessionId, requestId, entry.firstSequence() + done, count, entry.timeNs());
             done += count;
         }
+    }
+
+    private void onRejection(final DirectBuffer body, final int at, final long timeNs)
+    {
+        onCommands(BatchDescriptor.sessionId(body, at), BatchDescriptor.requestId(body, at), Rejection.in(body, at),
+            Rejection.count(body, at), timeNs);
     }
 
     private void onOpen(final Entry entry)

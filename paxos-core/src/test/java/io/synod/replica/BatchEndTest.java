@@ -43,7 +43,7 @@ final class BatchEndTest
         "timeNs", "isJournalFull", "roleCause", "onTraffic", "applicationReady", "enableStandingHeartbeats", "restNs",
         "campaignSoon", "treatDemotionsAsRemovals", "timeSettled", "useGraceOf", "awaitedPeers", "pollGap");
 
-    private static final Set<String> OFFERS = Set.of("offer", "offerAll", "offerRun");
+    private static final Set<String> OFFERS = Set.of("offer", "offerAll", "offerRun", "offerTagged", "offerTaggedRun");
 
     private final DirectCluster cluster = new DirectCluster(IntStream.range(0, 3)
         .mapToObj(i -> ReplicaConfig.defaults(i, Membership.ofVoters(3)))

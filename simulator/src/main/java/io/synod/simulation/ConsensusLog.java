@@ -17,6 +17,8 @@ import io.synod.simulator.LogClient;
 import io.synod.simulator.LogSubscription;
 import io.synod.simulator.MachineSource;
 import io.synod.simulator.NodeFaults;
+import io.synod.simulator.SimAppends;
+import io.synod.support.SubjectFilter;
 
 /**
  * A named log on the simulated nodes of {@link io.synod.simulator.WholeNodes}. It runs the production code for
@@ -82,25 +84,36 @@ final class ConsensusLog extends SimulatedLog implements MachineSource
     {
         final LogClient client = new LogClient(catalog.nodes, info.id(), process.nodeId, process::after);
         process.onKill(client::crash);
-        return (delayNs, request) ->
+        return new Inlet((delayNs, request) -> send(client, delayNs, request), client::hasOpened);
+    }
+
+    private void send(final LogClient client, final long delayNs, final VirtualRequest request)
+    {
+        final int length = request.append == null ? request.bytes.length : SimAppends.lengthOf(request.append);
+        final LogClient.Receiver receiver = (sequence, reply, failure) ->
         {
-            if (request.bytes.length > world.settings.longest())
-            {
-                world.fail(new LongCommand(request.bytes.length));
-                return;
-            }
-            client.sendAfter(delayNs, request.bytes, request.consistency, (sequence, reply, failure) ->
-            {
-                request.sequence = sequence;
-                request.respond(reply, failure);
-            });
+            request.sequence = sequence;
+            request.respond(reply, failure);
         };
+        if (length > world.settings.longest())
+        {
+            world.fail(new LongCommand(length));
+        }
+        else if (request.append == null)
+        {
+            client.sendAfter(delayNs, request.bytes, request.consistency, receiver);
+        }
+        else
+        {
+            client.publishAfter(delayNs, request.append, receiver);
+        }
     }
 
     @Override
-    Subscription subscribe(final VirtualProcess process, final long fromSequence, final CommandHandler handler)
+    Subscription subscribe(
+        final VirtualProcess process, final long fromSequence, final SubjectFilter filter, final CommandHandler handler)
     {
-        return new LogSubscription(catalog.nodes, info.id(), process.nodeId, fromSequence, handler);
+        return new LogSubscription(catalog.nodes, info.id(), process.nodeId, fromSequence, filter, handler);
     }
 
     @Override

@@ -296,6 +296,12 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
     }
 
     @Override
+    public void onLength(final int length)
+    {
+        tooLong = length > longest ? Math.max(tooLong, length) : tooLong;
+    }
+
+    @Override
     public void onQuery(
         final int client, final int number, final byte[] query, final Consistency consistency)
     {

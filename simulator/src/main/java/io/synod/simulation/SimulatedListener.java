@@ -30,6 +30,7 @@ final class SimulatedListener implements Listener
     private static final int POLL_LIMIT = 64;
 
     private final VirtualProcess process;
+    private final OrderedLog log;
     private final CommandHandler handler;
     private final ErrorReports reports = new ErrorReports(System.Logger.Level.OFF);
     private final Attempts attempts;
@@ -50,6 +51,7 @@ final class SimulatedListener implements Listener
         final CommandHandler handler)
     {
         this.process = process;
+        this.log = log;
         this.handler = Objects.requireNonNull(handler, "handler");
         attempts =
             new Attempts(policy, new Attempts.Origin(log.logName(), OptionalInt.empty(), Optional.empty()), reports);
@@ -65,6 +67,8 @@ final class SimulatedListener implements Listener
             if (!isStopped)
             {
                 subscription.poll(POLL_LIMIT);
+                // A filter also advances the position without a command.
+                handledThrough = subscription.isServed() ? subscription.nextSequence() - 1 : handledThrough;
             }
         }
         catch (final NotNow ex)
@@ -147,6 +151,18 @@ final class SimulatedListener implements Listener
                 "complete a future in the handler instead", failure);
         }
         return handledThrough >= sequence;
+    }
+
+    @Override
+    public boolean awaitCaughtUp(final Duration timeout)
+    {
+        throw new SynodException(Reason.MISUSE, "a program in a simulation must not wait for a listener: use lag()");
+    }
+
+    @Override
+    public CompletableFuture<Long> lag()
+    {
+        return log.endSequence().thenApply(end -> Math.max(0, end - nextSequence()));
     }
 
     @Override

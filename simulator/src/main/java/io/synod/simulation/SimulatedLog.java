@@ -2,6 +2,7 @@
 package io.synod.simulation;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongPredicate;
 
 import io.synod.CommandHandler;
 import io.synod.LogInfo;
@@ -9,12 +10,21 @@ import io.synod.MachineKind;
 import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.support.SubjectFilter;
 
 /** A log of a {@link LogsSimulation}. Subclasses simulate it with or without consensus. */
 abstract class SimulatedLog
 {
     /** One process's connection to the log. */
-    interface Inlet
+    record Inlet(Receiver receiver, LongPredicate isOwnSession)
+    {
+        void receiveAfter(final long delayNs, final VirtualRequest request)
+        {
+            receiver.receiveAfter(delayNs, request);
+        }
+    }
+
+    interface Receiver
     {
         void receiveAfter(long delayNs, VirtualRequest request);
     }
@@ -37,7 +47,9 @@ abstract class SimulatedLog
 
     abstract void stopLeader(long durationNs);
 
-    abstract Subscription subscribe(VirtualProcess process, long fromSequence, CommandHandler handler);
+    /** The filter is null for all commands. */
+    abstract Subscription subscribe(
+        VirtualProcess process, long fromSequence, SubjectFilter filter, CommandHandler handler);
 
     /** Completes a future with the sequence of the next command, as soon as the log has a leader. */
     abstract void findEnd(CompletableFuture<Long> end);

@@ -8,18 +8,26 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
+import io.synod.Append;
 import io.synod.Appender;
 import io.synod.Codec;
 import io.synod.CommandHandler;
 import io.synod.Consistency;
 import io.synod.ErrorPolicy;
+import io.synod.FromPosition;
 import io.synod.Listener;
+import io.synod.LogPosition;
+import io.synod.LogTruncatedException;
 import io.synod.Message;
 import io.synod.OrderedLog;
 import io.synod.ReplicatedStateMachine;
 import io.synod.Start;
 import io.synod.Subscription;
+import io.synod.SynodException;
 import io.synod.UnknownOutcomeException;
+import io.synod.failure.Reason;
+import io.synod.simulator.SimAppends;
+import io.synod.support.SubjectFilter;
 
 /**
  * A simulated process's connection to one log. Commands and responses keep their order, except that a command whose
@@ -34,7 +42,11 @@ final class VirtualConnection implements OrderedLog
     private final VirtualProcess process;
     private final SimulatedLog log;
     private final SimulatedLog.Inlet inlet;
-    private final WaitingSubscription.Query handlerQuery = new WaitingSubscription.Query();
+    private final WaitingSubscription.Query handlerQuery;
+    /** The connection of which this is a filtered view, or else this one. */
+    private final VirtualConnection sender;
+    /** Null for all commands. */
+    private final SubjectFilter filter;
     private long arrivalNs;
     private long responseNs;
 
@@ -44,6 +56,20 @@ final class VirtualConnection implements OrderedLog
         this.process = process;
         this.log = log;
         inlet = log.connect(process);
+        sender = this;
+        filter = null;
+        handlerQuery = new WaitingSubscription.Query();
+    }
+
+    private VirtualConnection(final VirtualConnection sender, final SubjectFilter filter)
+    {
+        this.sender = sender;
+        this.filter = filter;
+        world = sender.world;
+        process = sender.process;
+        log = sender.log;
+        inlet = sender.inlet;
+        handlerQuery = sender.handlerQuery;
     }
 
     void cut(final long durationNs)
@@ -54,6 +80,15 @@ final class VirtualConnection implements OrderedLog
 
     private <T> CompletableFuture<T> send(
         final byte[] bytes, final Consistency consistency, final BiFunction<Long, byte[], T> result)
+    {
+        return sender.send(bytes, null, consistency, result);
+    }
+
+    private <T> CompletableFuture<T> send(
+        final byte[] bytes,
+        final Append append,
+        final Consistency consistency,
+        final BiFunction<Long, byte[], T> result)
     {
         final CompletableFuture<T> future = process.executor.newFuture();
         if (bytes.length > (consistency == null ? MAX_COMMAND_LENGTH : ReplicatedStateMachine.Query.MAX_LENGTH))
@@ -69,6 +104,7 @@ final class VirtualConnection implements OrderedLog
                 () -> future.complete(result.apply(request[0].sequence, reply)) :
                 () -> future.completeExceptionally(failure));
         });
+        request[0].append = append;
         if (consistency == null && world.isFaulty() && world.random.nextInt(FAULT_ODDS) == 0)
         {
             lose(request[0]);
@@ -131,6 +167,49 @@ final class VirtualConnection implements OrderedLog
     }
 
     @Override
+    public CompletableFuture<Long> publish(final Append append)
+    {
+        return sender.send(new byte[SimAppends.lengthOf(append)], append, null, (sequence, reply) -> sequence);
+    }
+
+    @Override
+    public CompletableFuture<Long> publishAsync(final Append append)
+    {
+        return trySend(() -> publish(append));
+    }
+
+    @Override
+    public OrderedLog filter(final String... patterns)
+    {
+        if (filter != null)
+        {
+            throw new SynodException(Reason.MISUSE, "this view has a filter already: pass all patterns in one call");
+        }
+        return new VirtualConnection(this, SubjectFilter.of(patterns));
+    }
+
+    @Override
+    public OrderedLog allowGaps(final Consumer<LogTruncatedException> onGap)
+    {
+        return new SimulatedView(process, OrderedLog.super.allowGaps(onGap));
+    }
+
+    @Override
+    public boolean isOwn(final long sessionId)
+    {
+        return inlet.isOwnSession().test(sessionId);
+    }
+
+    @SuppressWarnings("deprecation") // Start.position leads here.
+    @Override
+    public Subscription subscribe(final LogPosition position, final CommandHandler handler)
+    {
+        return new FromPosition(
+            filter == null ? this : new VirtualConnection(sender, filter.from(position.nextSequence())),
+            position, handler);
+    }
+
+    @Override
     public CompletableFuture<byte[]> submitAsync(final byte[] command)
     {
         return trySend(() -> submit(command));
@@ -151,7 +230,7 @@ final class VirtualConnection implements OrderedLog
     @Override
     public Subscription subscribe(final long fromSequence, final CommandHandler handler)
     {
-        final Subscription subscription = log.subscribe(process, fromSequence, handler);
+        final Subscription subscription = log.subscribe(process, fromSequence, filter, handler);
         process.onKill(subscription::close);
         return new WaitingSubscription(subscription, handlerQuery);
     }

@@ -3,6 +3,7 @@ package io.synod.simulation;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -11,11 +12,14 @@ import java.util.concurrent.CompletableFuture;
 
 import io.synod.Appender;
 import io.synod.CommandHandler;
+import io.synod.ConflictException;
 import io.synod.LogInfo;
 import io.synod.MachineKind;
 import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.UnknownOutcomeException;
+import io.synod.support.AppendPart;
+import io.synod.support.SubjectFilter;
 
 /** A log without consensus: it decides commands in the order of their arrival, whenever it has a leader. */
 final class VirtualLog extends SimulatedLog
@@ -65,7 +69,7 @@ final class VirtualLog extends SimulatedLog
     Inlet connect(final VirtualProcess process)
     {
         final long sessionId = ++lastSessionId;
-        return (delayNs, request) -> receiveAfter(delayNs, sessionId, request);
+        return new Inlet((delayNs, request) -> receiveAfter(delayNs, sessionId, request), id -> id == sessionId);
     }
 
     @Override
@@ -97,7 +101,8 @@ final class VirtualLog extends SimulatedLog
     }
 
     @Override
-    Subscription subscribe(final VirtualProcess process, final long fromSequence, final CommandHandler handler)
+    Subscription subscribe(
+        final VirtualProcess process, final long fromSequence, final SubjectFilter filter, final CommandHandler handler)
     {
         throw new UnsupportedOperationException(
             "a log without consensus has no subscriptions: query its state machine, or remove withoutConsensus()");
@@ -129,6 +134,10 @@ final class VirtualLog extends SimulatedLog
             {
                 ask(request);
             }
+            else if (request.append != null)
+            {
+                publish(request, sessionId);
+            }
             else
             {
                 request.sequence = lastSequence() + 1;
@@ -141,6 +150,39 @@ final class VirtualLog extends SimulatedLog
     {
         request.respond(
             null, isDropped ? dropped() : new UnknownOutcomeException("the cluster was restored from a backup"));
+    }
+
+    private void publish(final VirtualRequest request, final long sessionId)
+    {
+        final List<AppendPart> parts = request.append.parts();
+        final long winner = parts.stream().mapToLong(this::winnerOf).max().orElseThrow();
+        if (parts.stream().anyMatch(part -> part.unlessAfter() > lastSequence()))
+        {
+            request.respond(null, SynodException.of(Appender.CONDITION_BEYOND_END));
+        }
+        else if (winner != 0)
+        {
+            request.respond(null, new ConflictException(winner));
+        }
+        else
+        {
+            request.sequence = lastSequence() + 1;
+            for (final AppendPart part : parts)
+            {
+                final VirtualRequest command = new VirtualRequest(part.command(), null, request::respond);
+                command.subject = part.subject();
+                decide(new VirtualEntry(command, sessionId, lastSequence() + 1, timeNs(), false));
+            }
+        }
+    }
+
+    /** The last command that violates a condition; 0 if there is none. */
+    private long winnerOf(final AppendPart part)
+    {
+        return part.unlessAfter() == AppendPart.UNCONDITIONAL ? 0 : entries.stream()
+            .filter(entry -> entry.command != null && entry.sequence > part.unlessAfter())
+            .filter(entry -> part.isAnySubject() || Arrays.equals(entry.command.subject, part.subject()))
+            .mapToLong(entry -> entry.sequence).max().orElse(0);
     }
 
     private void whenLed(final Runnable action)

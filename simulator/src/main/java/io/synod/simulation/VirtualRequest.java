@@ -3,6 +3,7 @@ package io.synod.simulation;
 
 import java.util.function.BiConsumer;
 
+import io.synod.Append;
 import io.synod.Consistency;
 
 /** A command or query in flight. It gets one response, however many replicas apply it. */
@@ -12,6 +13,10 @@ final class VirtualRequest
     /** Null for a command. */
     final Consistency consistency;
     long sequence;
+    /** Null unless the request has subjects or conditions. Its bytes are then not used. */
+    Append append;
+    /** Null unless this is a command of an {@link #append}. */
+    byte[] subject;
     private final BiConsumer<byte[], RuntimeException> onResponse;
     private boolean isDone;
 

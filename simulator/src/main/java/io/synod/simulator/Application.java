@@ -21,6 +21,9 @@ public interface Application extends ClientListener, MachineSource
 
     void onCommand(int client, int number, byte[] command);
 
+    /** Called for an append that needs a {@code maxCommandLength} of this many bytes. */
+    void onLength(int length);
+
     void onQuery(int client, int number, byte[] query, Consistency consistency);
 
     /** The sequence of the last command that any client knows to be in the log; 0 if there is none. */

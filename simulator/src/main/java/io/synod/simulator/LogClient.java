@@ -2,11 +2,15 @@
 package io.synod.simulator;
 
 import java.util.ArrayDeque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongToIntFunction;
 
+import io.synod.Append;
 import io.synod.Consistency;
 import io.synod.SynodException;
 import io.synod.UnknownOutcomeException;
@@ -37,7 +41,7 @@ public final class LogClient
     }
 
     @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
-    private record Request(byte[] bytes, Consistency consistency, Receiver receiver)
+    private record Request(byte[] bytes, Append append, Consistency consistency, Receiver receiver)
     {
     }
 
@@ -48,6 +52,7 @@ public final class LogClient
     private final Map<Integer, Request> waiting = new TreeMap<>();
     /** The numbers of the requests that wait for a connection, or for capacity in the session. */
     private final Queue<Integer> unsent = new ArrayDeque<>();
+    private final Set<Long> sessions = new HashSet<>();
     /** The links to the members. This and {@code session} are null while there is no connection. */
     private NodeLinks links;
     private SimSession session;
@@ -74,10 +79,28 @@ public final class LogClient
     public void sendAfter(
         final long delayNs, final byte[] bytes, final Consistency consistency, final Receiver receiver)
     {
+        sendAfter(delayNs, new Request(bytes, null, consistency, receiver));
+    }
+
+    /** As {@link #sendAfter}, for commands with subjects or conditions. Their reply is empty. */
+    public void publishAfter(final long delayNs, final Append append, final Receiver receiver)
+    {
+        sendAfter(delayNs, new Request(null, append, null, receiver));
+    }
+
+    /** Whether this client has opened a session. */
+    public boolean hasOpened(final long sessionId)
+    {
+        return sessions.contains(sessionId);
+    }
+
+    private void sendAfter(final long delayNs, final Request request)
+    {
         owner.after(delayNs, () ->
         {
-            waiting.put(++lastNumber, new Request(bytes, consistency, receiver));
+            waiting.put(++lastNumber, request);
             unsent.add(lastNumber);
+            lastNumber += request.append == null ? 0 : request.append.parts().size() - 1;
             poll();
         });
     }
@@ -145,7 +168,8 @@ public final class LogClient
             }
             else
             {
-                hasCapacity = hasCapacity && session.offer(number, request.bytes(), true) && unsent.remove(number);
+                hasCapacity = hasCapacity && (request.append == null ? session.offer(number, request.bytes(), true) :
+                    session.publish(number, request.append)) && unsent.remove(number);
             }
         }
         // Send the queries that were just added.
@@ -163,8 +187,8 @@ public final class LogClient
     }
 
     /**
-     * Passes replies and failures to each request's receiver. Ignores new sessions, because requests continue in them.
-     * Also ignores acknowledgements, because a reply follows each one.
+     * Passes replies and failures to each request's receiver. A plain command waits for its reply, which follows
+     * its acknowledgement.
      */
     private final class Outcomes implements ClientListener
     {
@@ -177,7 +201,26 @@ public final class LogClient
         @Override
         public void onNoAnswer(final int client, final int number, final RuntimeException reason)
         {
-            waiting.remove(number).receiver.onOutcome(0, null, reason);
+            // Only the first command of a group has a receiver.
+            if (waiting.containsKey(number))
+            {
+                waiting.remove(number).receiver.onOutcome(0, null, reason);
+            }
+        }
+
+        @Override
+        public void onAcknowledged(final int client, final int number, final long sequence)
+        {
+            if (waiting.containsKey(number) && waiting.get(number).append != null)
+            {
+                onAnswer(client, number, sequence, new byte[0]);
+            }
+        }
+
+        @Override
+        public void onSession(final int client, final long sessionId, final LongToIntFunction numbers)
+        {
+            sessions.add(sessionId);
         }
     }
 }

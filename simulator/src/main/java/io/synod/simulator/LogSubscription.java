@@ -8,6 +8,7 @@ import io.synod.SynodException;
 import io.synod.annotation.Internal;
 import io.synod.client.SubscriberCore;
 import io.synod.failure.Reason;
+import io.synod.support.SubjectFilter;
 
 /** A subscription to a log of {@link WholeNodes}: the production {@link SubscriberCore} over simulated links. */
 @Internal
@@ -28,6 +29,7 @@ public final class LogSubscription implements Subscription
         final int logId,
         final int nodeId,
         final long fromSequence,
+        final SubjectFilter filter,
         final CommandHandler handler)
     {
         this.whole = whole;
@@ -41,6 +43,7 @@ public final class LogSubscription implements Subscription
                 handler.onCommand(sequence, timeNs, sessionId, buffer, offset, length);
             },
             whole.random.between(0, whole.machines.size() - 1));
+        core.filter(filter);
         links.all.deliverRepliesTo(core);
         links.all.deliverCommandsTo(core);
     }
@@ -60,13 +63,13 @@ public final class LogSubscription implements Subscription
         {
             throw new LogTruncatedException(core.nextSequence(), core.firstSequence());
         }
-        final long before = core.nextSequence();
+        final long before = core.deliveries();
         links.followNetwork();
         core.onTime(whole.events.nowNs(), limit);
         links.all.pollReplies();
         links.all.pollCommands();
         core.work();
-        return (int)(core.nextSequence() - before);
+        return (int)(core.deliveries() - before);
     }
 
     @Override

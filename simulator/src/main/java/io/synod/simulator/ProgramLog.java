@@ -3,6 +3,7 @@ package io.synod.simulator;
 
 import java.util.concurrent.CompletableFuture;
 
+import io.synod.Append;
 import io.synod.Consistency;
 import io.synod.OrderedLog;
 
@@ -14,6 +15,12 @@ public interface ProgramLog extends OrderedLog
 {
     @Override
     CompletableFuture<Long> append(byte[] command);
+
+    @Override
+    default CompletableFuture<Long> publish(final Append append)
+    {
+        return publishAsync(append);
+    }
 
     @Override
     CompletableFuture<byte[]> submit(byte[] command);

@@ -36,7 +36,9 @@ public enum Scenario
     /** All faults, with many requests in flight: {@link WideWindowsRun}. */
     WIDE_WINDOWS(13, 2),
     /** Directories go back or are wiped, founders are late, and nodes starve or are older: {@link HostsRun}. */
-    HOSTS(47, 17);
+    HOSTS(47, 17),
+    /** All faults, with conditional appends and filters: {@link SubjectsRun}. */
+    SUBJECTS(19, 3);
 
     private final int seedsPerRun;
     private final int remainder;
@@ -75,6 +77,7 @@ public enum Scenario
             case PRODUCERS -> ProducersRun.run(seed, lines);
             case MACHINES -> MachineFaultsRun.run(seed, lines);
             case WIDE_WINDOWS -> WideWindowsRun.run(seed, lines);
+            case SUBJECTS -> SubjectsRun.run(seed, lines);
             case HOSTS -> HostsRun.run(seed, lines);
         };
     }

@@ -106,7 +106,8 @@ final class SimClients
         checker.restore();
         appenders.forEach(SimClient::restore);
         subscribers.forEach(SimSubscriber::restore);
-        all.stream().filter(client -> client instanceof SimSeeker || client instanceof SimProducer)
+        all.stream().filter(client -> client instanceof SimSeeker || client instanceof SimProducer ||
+            client instanceof SimPublisher || client instanceof SimFilteredReader)
             .forEach(SimParticipant::crash);
     }
 
@@ -149,21 +150,31 @@ final class SimClients
         long feeds = 0;
         for (final ClientSide side : sides)
         {
-            final int living = appenders.size() + subscribers.size() +
-                (int)subscribers.stream().filter(SimSubscriber::isNamed).count();
+            final long living = writers() + readers() +
+                subscribers.stream().filter(SimSubscriber::isNamed).count();
             Violation.check(side.connectionCount() <= living, "B3",
                 "a member has {} connections, but only {} live clients need one", side.connectionCount(), living);
             feeds += side.feedCount();
         }
-        Violation.check(feeds <= subscribers.size(), "B3",
-            "the members have {} feeds, but there are only {} subscribers", feeds, subscribers.size());
+        Violation.check(feeds <= readers(), "B3",
+            "the members have {} feeds, but there are only {} subscribers", feeds, readers());
     }
 
     /** Checks, after a long quiet period under one leader, that only live clients have open sessions. */
     void checkSessions(final long openSessions)
     {
-        Violation.check(openSessions <= appenders.size(), "B3", "{} sessions are open, but there are only {} appenders",
-            openSessions, appenders.size());
+        Violation.check(openSessions <= writers(), "B3", "{} sessions are open, but there are only {} appenders",
+            openSessions, writers());
+    }
+
+    private long writers()
+    {
+        return appenders.size() + all.stream().filter(SimPublisher.class::isInstance).count();
+    }
+
+    private long readers()
+    {
+        return subscribers.size() + all.stream().filter(SimFilteredReader.class::isInstance).count();
     }
 
     void checkEnd()

@@ -9,6 +9,7 @@ import io.synod.codecs.client.AcksDecoder;
 import io.synod.codecs.client.AppendAtomicDecoder;
 import io.synod.codecs.client.AppendBatchDecoder;
 import io.synod.codecs.client.AppendDecoder;
+import io.synod.codecs.client.AppendTaggedDecoder;
 import io.synod.codecs.client.AppendWideDecoder;
 import io.synod.codecs.client.ClientHeaderDecoder;
 import io.synod.simulator.check.ClientChecker;
@@ -110,13 +111,15 @@ final class SimLink extends SimPart
         final int templateId = header.wrap(head, 0).templateId();
         final boolean isAlone = templateId == AppendDecoder.TEMPLATE_ID;
         final boolean isWide = templateId == AppendWideDecoder.TEMPLATE_ID;
-        if (!isAlone && !isWide && templateId != AppendBatchDecoder.TEMPLATE_ID &&
+        final boolean isTagged = templateId == AppendTaggedDecoder.TEMPLATE_ID;
+        if (!isAlone && !isWide && !isTagged && templateId != AppendBatchDecoder.TEMPLATE_ID &&
             templateId != AppendAtomicDecoder.TEMPLATE_ID)
         {
             return;
         }
         final int at =
-            headLength - BODY_HEADER_LENGTH - (isWide ? AppendWideDecoder.BLOCK_LENGTH : AppendDecoder.BLOCK_LENGTH);
+            headLength - BODY_HEADER_LENGTH - (isTagged ? AppendTaggedDecoder.BLOCK_LENGTH :
+            isWide ? AppendWideDecoder.BLOCK_LENGTH : AppendDecoder.BLOCK_LENGTH);
         final long sessionId = head.getLong(at + AppendDecoder.sessionIdEncodingOffset());
         final long requestId = head.getLong(at + AppendDecoder.requestIdEncodingOffset());
         int from = bodyOffset;

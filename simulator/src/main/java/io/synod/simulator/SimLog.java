@@ -11,12 +11,14 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongToIntFunction;
 
+import io.synod.Append;
 import io.synod.Appender;
 import io.synod.CommandHandler;
 import io.synod.Consistency;
 import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.support.AppendPart;
 
 /**
  * The log that a user's program calls in a simulated process. Commands and queries go through one production {@code
@@ -28,7 +30,7 @@ final class SimLog implements ProgramLog, ClientListener
 
     /** A command that waits until there is a session with capacity for it. */
     @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
-    private record Unsent(int number, byte[] command, boolean wantsAnswer)
+    private record Unsent(int number, byte[] command, boolean wantsAnswer, Append append)
     {
     }
 
@@ -98,6 +100,28 @@ final class SimLog implements ProgramLog, ClientListener
     }
 
     @Override
+    public CompletableFuture<Long> publishAsync(final Append append)
+    {
+        final int length = SimAppends.lengthOf(append);
+        final SimFuture<Long> future = newFuture(new byte[length]);
+        if (admit(future))
+        {
+            connect();
+            application.onLength(length);
+            int last = 0;
+            for (final AppendPart part : append.parts())
+            {
+                last = program.nextNumber();
+                application.onCommand(program.client, last, part.command().clone());
+            }
+            final int first = last + 1 - append.parts().size();
+            unsent.add(new Unsent(first, null, false, append));
+            sequences.put(first, future);
+        }
+        return future;
+    }
+
+    @Override
     public CompletableFuture<byte[]> submitAsync(final byte[] command)
     {
         return submit(command);
@@ -156,7 +180,7 @@ final class SimLog implements ProgramLog, ClientListener
         connect();
         final int number = program.nextNumber();
         application.onCommand(program.client, number, command.clone());
-        unsent.add(new Unsent(number, command.clone(), wantsAnswer));
+        unsent.add(new Unsent(number, command.clone(), wantsAnswer, null));
         return number;
     }
 
@@ -186,11 +210,17 @@ final class SimLog implements ProgramLog, ClientListener
         }
         session.poll(nowNs);
         while (!unsent.isEmpty() &&
-            session.offer(unsent.peek().number, unsent.peek().command, unsent.peek().wantsAnswer))
+            offer(unsent.peek()))
         {
             unsent.remove();
         }
         session.core.flush();
+    }
+
+    private boolean offer(final Unsent next)
+    {
+        return next.append == null ?
+            session.offer(next.number, next.command, next.wantsAnswer) : session.publish(next.number, next.append);
     }
 
     void calm()
@@ -258,7 +288,11 @@ final class SimLog implements ProgramLog, ClientListener
     {
         application.onNoAnswer(client, number, reason);
         final SimFuture<?> future = sequences.containsKey(number) ? sequences.remove(number) : answers.remove(number);
-        process.after(0, () -> future.completeExceptionally(reason));
+        // Only the first command of a group has a future.
+        if (future != null)
+        {
+            process.after(0, () -> future.completeExceptionally(reason));
+        }
     }
 
     private static UnsupportedOperationException needsThread(final String method)

@@ -12,12 +12,16 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.AckHandler;
 import io.synod.Acknowledged;
 import io.synod.AnswerHandler;
+import io.synod.Append;
+import io.synod.ConflictException;
 import io.synod.Consistency;
 import io.synod.SynodException;
 import io.synod.UnknownOutcomeException;
 import io.synod.client.ClientCore;
 import io.synod.client.Members;
+import io.synod.client.TaggedCommands;
 import io.synod.failure.Reason;
+import io.synod.simulator.check.OrderChecker;
 import io.synod.simulator.check.Violation;
 
 /**
@@ -56,6 +60,7 @@ final class SimSession implements AckHandler
 
     private final int client;
     private final SimLinks links;
+    private final OrderChecker order;
     private final ClientListener listener;
     final ClientCore core;
     /** The offered commands, indexed by request id. */
@@ -90,6 +95,7 @@ final class SimSession implements AckHandler
     {
         this.client = client;
         this.links = links;
+        order = clients.order;
         this.listener = listener;
         final int maxLength = clients.options.limits().maxCommandLength();
         core = new ClientCore(links, clients.times(), Members.NOBODY, WINDOW_REQUESTS,
@@ -114,7 +120,9 @@ final class SimSession implements AckHandler
             final long base = outcomeThrough;
             if (sessionBefore != 0)
             {
-                listener.onSession(client, sessionBefore, place -> requests.get((int)(base + place) - 1).number);
+                final long sessionId = sessionBefore;
+                listener.onSession(client, sessionId,
+                    place -> requests.get((int)(base + order.requestIdOf(sessionId, place)) - 1).number);
             }
         }
         core.work();
@@ -130,6 +138,19 @@ final class SimSession implements AckHandler
         final long requestId =
             wantsAnswer ? core.submit(bytes, 0, command.length) : core.offer(bytes, 0, command.length);
         return requestId > 0 && requests.add(new Request(number, wantsAnswer));
+    }
+
+    /** As {@link #offer}, for an append whose commands get consecutive numbers. They need only an acknowledgement. */
+    boolean publish(final int firstNumber, final Append append)
+    {
+        final DirectBuffer list = TaggedCommands.of(append);
+        final int count = append.parts().size();
+        final boolean isTaken = core.offerTagged(list, list.capacity(), count, false) > 0;
+        for (int i = 0; i < count && isTaken; i++)
+        {
+            requests.add(new Request(firstNumber + i, false));
+        }
+        return isTaken;
     }
 
     void ask(final int number, final byte[] query, final Consistency consistency)
@@ -187,6 +208,27 @@ final class SimSession implements AckHandler
     {
         outcomeThrough = requestId;
         end(requestId, "the session ended before request " + requestId + " was acknowledged");
+    }
+
+    @Override
+    public void onConflict(final long requestId, final long sequence)
+    {
+        onRejected(requestId, new ConflictException(sequence));
+    }
+
+    @Override
+    public void onRefused(final long requestId, final long reason)
+    {
+        onRejected(requestId, SynodException.of(reason));
+    }
+
+    private void onRejected(final long requestId, final RuntimeException reason)
+    {
+        final Request request = requests.get((int)requestId - 1);
+        outcomeThrough = requestId;
+        request.isAcknowledged = true;
+        request.isAnswered = true;
+        listener.onNoAnswer(client, request.number, reason);
     }
 
     @Override

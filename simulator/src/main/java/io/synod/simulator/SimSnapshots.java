@@ -100,7 +100,8 @@ final class SimSnapshots extends SimPart
         final JournalEntries log = parts.host.newReader();
         try (JournalReader reader = log.journal();
             BackupSender sender = parts.host.member().snapshots().newBackupSender(
-            new JournalEntries(reader, log.firstSequence(), false), parts.host.machine() != null))
+            new JournalEntries(reader, log.firstSequence(), false), parts.host.machine() != null,
+            parts.journal.mapped::hasSubjects))
         {
             sender.start(1, (backupId, position, refusal, buffer, offset, partLength) ->
             {

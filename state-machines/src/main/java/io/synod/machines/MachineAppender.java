@@ -26,6 +26,29 @@ final class MachineAppender implements Appender
     }
 
     @Override
+    public long offer(final CharSequence subject, final DirectBuffer buffer, final int offset, final int length)
+    {
+        return length > maxCommandLength() ? TOO_LONG :
+            appender.offer(subject, addressed.of(buffer, offset, length), 0, MachineName.PREFIX_LENGTH + length);
+    }
+
+    @Override
+    public long offerUnlessSubjectAfter(
+        final long sequence, final CharSequence subject, final DirectBuffer buffer, final int offset, final int length)
+    {
+        return length > maxCommandLength() ? TOO_LONG : appender.offerUnlessSubjectAfter(
+            sequence, subject, addressed.of(buffer, offset, length), 0, MachineName.PREFIX_LENGTH + length);
+    }
+
+    @Override
+    public long offerUnlessAnyAfter(
+        final long sequence, final CharSequence subject, final DirectBuffer buffer, final int offset, final int length)
+    {
+        return length > maxCommandLength() ? TOO_LONG : appender.offerUnlessAnyAfter(
+            sequence, subject, addressed.of(buffer, offset, length), 0, MachineName.PREFIX_LENGTH + length);
+    }
+
+    @Override
     public int poll(final AckHandler handler)
     {
         return appender.poll(handler);

@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 
+import io.synod.Append;
 import io.synod.Appender;
 import io.synod.CommandHandler;
 import io.synod.Consistency;
@@ -130,6 +131,25 @@ public final class MachineLog extends ForwardingLog
     public CompletableFuture<Long> appendAllAsync(final List<byte[]> commands)
     {
         return log.appendAllAsync(commands.stream().map(name::address).toList());
+    }
+
+    /** All state machines share one set of subjects. */
+    @Override
+    public CompletableFuture<Long> publish(final Append append) throws InterruptedException
+    {
+        return log.publish(append.mapCommands(name::address));
+    }
+
+    @Override
+    public CompletableFuture<Long> publishAsync(final Append append)
+    {
+        return log.publishAsync(append.mapCommands(name::address));
+    }
+
+    @Override
+    public OrderedLog filter(final String... patterns)
+    {
+        return new MachineLog(log.filter(patterns), name);
     }
 
     /** All state machines share one set of producer names. */

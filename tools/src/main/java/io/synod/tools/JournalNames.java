@@ -25,7 +25,8 @@ final class JournalNames
         EntryKind.MEMBERSHIP, "membership",
         EntryKind.SUBSCRIPTION, "subscription",
         EntryKind.RESTORED, "restored",
-        EntryKind.VERSION, "version");
+        EntryKind.VERSION, "version",
+        EntryKind.REJECTION, "rejection");
 
     private JournalNames()
     {

@@ -35,7 +35,7 @@ record JournaledCommand(long sequence, long sessionId, long requestId, int lengt
             commands.add(new JournaledCommand(batch.firstSequence() + i, BatchDescriptor.sessionId(buffer, offset),
                 BatchDescriptor.requestId(buffer, offset), length,
                 printable(buffer, offset + BatchDescriptor.HEADER_LENGTH, Math.min(length, PREFIX_LENGTH))));
-            offset += BatchDescriptor.alignedLength(length);
+            offset += BatchDescriptor.storedLength(buffer, offset);
         }
         return commands;
     }

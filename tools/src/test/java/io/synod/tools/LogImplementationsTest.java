@@ -35,13 +35,16 @@ final class LogImplementationsTest
     /** The defaults that each class inherits on purpose. */
     private static final Map<String, String> INHERITED = Map.of(
         "io.synod.machines.MachineLog", "",
+        "io.synod.GapsView", "",
+        "io.synod.simulation.SimulatedView", "",
+        "io.synod.node.FilteredLog", "",
         "io.synod.node.NamedLog", "",
         "io.synod.node.LoopLog", "logId logName",
         "io.synod.node.SynodNode", "logId logName",
         "io.synod.node.SynodClient", "awaitLeader logId logName",
         "io.synod.simulation.VirtualConnection",
             SIMULATED + "awaitLeader newSubmitter subscribe(String,long,CommandHandler)",
-        "io.synod.simulator.SimLog", SIMULATED + "endSequence logId logName");
+        "io.synod.simulator.SimLog", SIMULATED + "endSequence filter isOwn logId logName publish");
 
     private static String nameOf(final Method method)
     {

@@ -162,6 +162,12 @@ final class DeferredCalls
         }
 
         @Override
+        public void onConflict(final long requestId, final long sequence)
+        {
+            addOutcome(requestId, handler -> handler.onConflict(requestId, sequence));
+        }
+
+        @Override
         public void onAnswerLost(final long requestId)
         {
             calls.add((handler, unused) -> handler.onAnswerLost(requestId));

@@ -250,8 +250,10 @@ public final class NamedSubscription extends WaitingSubscription
     {
         try
         {
+            // A filter also advances the position without a delivery.
+            final long before = commands.nextSequence();
             final int delivered = commands.poll(limit);
-            hasDeliveredNothing &= delivered == 0;
+            hasDeliveredNothing &= delivered == 0 && commands.nextSequence() == before;
             return delivered;
         }
         catch (final LogTruncatedException ex)

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client.aeron;
 
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.AgentTerminationException;
 
 import io.synod.AckHandler;
@@ -16,9 +18,13 @@ import io.synod.client.ClientCore;
 import io.synod.client.ClientTimes;
 import io.synod.client.Members;
 import io.synod.client.ProducerCore;
+import io.synod.client.TaggedCommands;
 import io.synod.handle.Closing;
 import io.synod.handle.ExclusiveHandle;
 import io.synod.handle.Handle;
+import io.synod.protocol.CommandList;
+import io.synod.protocol.TaggedCommand;
+import io.synod.support.AppendPart;
 import io.synod.transport.aeron.MemberAddresses;
 
 import static io.synod.client.ClientCore.NO_QUERIES;
@@ -37,7 +43,8 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
     @FunctionalInterface
     private interface Request
     {
-        long add(ClientCore core, long leastSequence, DirectBuffer buffer, int offset, int length);
+        /** The argument is a query's least sequence, or the number of tagged commands. */
+        long add(ClientCore core, long argument, DirectBuffer buffer, int offset, int length);
     }
 
     @FunctionalInterface
@@ -47,11 +54,15 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
     }
 
     private static final Request COMMAND =
-        (core, leastSequence, buffer, offset, length) -> core.offer(buffer, offset, length);
+        (core, unused, buffer, offset, length) -> core.offer(buffer, offset, length);
     private static final Request COMMAND_WITH_ANSWER =
         (core, leastSequence, buffer, offset, length) -> core.submit(buffer, offset, length);
     private static final Request QUERY =
         (core, leastSequence, buffer, offset, length) -> core.queries().ask(leastSequence, buffer, offset, length);
+    private static final Request TAGGED =
+        (core, count, list, offset, length) -> core.offerTagged(list, length, (int)count, false);
+    private static final Request TAGGED_WITH_ANSWER =
+        (core, count, list, offset, length) -> core.offerTagged(list, length, (int)count, true);
 
     private final ClientConnection connection;
     private final ClientCore core;
@@ -61,6 +72,9 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
     private final Supplier<Throwable> fault;
     private final DeferredCalls deferred = new DeferredCalls();
     private Request offered = COMMAND;
+    private Request offeredTagged = TAGGED;
+    /** Where the offering thread adds the subject and the condition to a command. */
+    private final ExpandableArrayBuffer tagged = new ExpandableArrayBuffer(0);
     private boolean isAppender;
     private boolean areCommandsWaiting;
     private boolean isLookup;
@@ -127,6 +141,7 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
         core.wantAnswers();
         isAppender = true;
         offered = COMMAND_WITH_ANSWER;
+        offeredTagged = TAGGED_WITH_ANSWER;
         return withBackgroundPolling();
     }
 
@@ -182,6 +197,52 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
         return add(offered, buffer, offset, length, 0);
     }
 
+    @Override
+    public long offer(final CharSequence subject, final DirectBuffer buffer, final int offset, final int length)
+    {
+        Objects.requireNonNull(subject, "subject must not be null");
+        return tagAndOffer(TaggedCommand.ALWAYS, 0, subject, buffer, offset, length);
+    }
+
+    @Override
+    public long offerUnlessSubjectAfter(
+        final long sequence, final CharSequence subject, final DirectBuffer buffer, final int offset, final int length)
+    {
+        Objects.requireNonNull(subject, "subject must not be null");
+        return tagAndOffer(TaggedCommand.UNLESS_SUBJECT_AFTER, sequence, subject, buffer, offset, length);
+    }
+
+    @Override
+    public long offerUnlessAnyAfter(
+        final long sequence, final CharSequence subject, final DirectBuffer buffer, final int offset, final int length)
+    {
+        return tagAndOffer(TaggedCommand.UNLESS_ANY_AFTER, sequence, subject, buffer, offset, length);
+    }
+
+    private long tagAndOffer(
+        final int condition,
+        final long sequence,
+        final CharSequence subject,
+        final DirectBuffer buffer,
+        final int offset,
+        final int length)
+    {
+        if (length > maxCommandLength())
+        {
+            return TOO_LONG;
+        }
+        tagged.putBytes(CommandList.HEAD_LENGTH, buffer, offset, length);
+        AppendPart.checkSequence(sequence);
+        final int listLength = TaggedCommands.tag(tagged, length, subject, condition, sequence);
+        return add(offeredTagged, tagged, 0, listLength, 1);
+    }
+
+    /** Offers a list from {@link TaggedCommands}. */
+    public long offerTagged(final DirectBuffer list, final int count)
+    {
+        return add(TAGGED, list, 0, list.capacity(), count);
+    }
+
     /** As {@link #offer}, but the handler also receives the state machine's answer, once. */
     public long submit(final DirectBuffer buffer, final int offset, final int length)
     {
@@ -221,13 +282,12 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
         final Request request,
         final DirectBuffer buffer,
         final int offset,
-        final int length,
-        final long leastSequence)
+        final int length, final long argument)
     {
         if (use.isMine())
         {
             // Called from within a handler.
-            return use.isClosing() ? CLOSED : request.add(core, leastSequence, buffer, offset, length);
+            return use.isClosing() ? CLOSED : request.add(core, argument, buffer, offset, length);
         }
         if (!use.tryUse())
         {
@@ -236,7 +296,7 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
         try
         {
             checkSilence();
-            return deferred.isFull() ? BACK_PRESSURED : request.add(core, leastSequence, buffer, offset, length);
+            return deferred.isFull() ? BACK_PRESSURED : request.add(core, argument, buffer, offset, length);
         }
         finally
         {

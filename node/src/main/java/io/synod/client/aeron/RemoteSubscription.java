@@ -17,6 +17,7 @@ import io.synod.failure.Reason;
 import io.synod.handle.Closing;
 import io.synod.handle.VirtualThreads;
 import io.synod.protocol.MemberSet;
+import io.synod.support.SubjectFilter;
 import io.synod.transport.aeron.Sleeper;
 
 /**
@@ -69,6 +70,7 @@ public final class RemoteSubscription extends CommandSource
         final ClientTimes times,
         final long fromSequence,
         final long formation,
+        final SubjectFilter filter,
         final CommandHandler handler)
     {
         this.connection = connection;
@@ -78,6 +80,7 @@ public final class RemoteSubscription extends CommandSource
         final int preferred = memberIds.length == 0 ? Members.NOBODY :
             memberIds[(int)Long.remainderUnsigned(connection.memberSeed(), memberIds.length)];
         core = new SubscriberCore(connection.links(), times, fromSequence, handler, preferred);
+        core.filter(filter);
         core.members().expectFormation(formation);
         connection.receiveWith(core, core);
         connection.pollInBackgroundWith(use, this::pollInBackground);
@@ -93,7 +96,7 @@ public final class RemoteSubscription extends CommandSource
         try
         {
             connection.refuseIfFailed();
-            final long before = core.nextSequence();
+            final long before = core.deliveries();
             final long nowNs = System.nanoTime();
             connection.markPolledUntil(nowNs);
             step(nowNs, limit);
@@ -102,7 +105,7 @@ public final class RemoteSubscription extends CommandSource
                 wasPolledInBackground = false;
                 refill();
             }
-            final int delivered = (int)(core.nextSequence() - before);
+            final int delivered = (int)(core.deliveries() - before);
             if (delivered > 0)
             {
                 napNs = FIRST_NAP_NS;

@@ -543,4 +543,10 @@ public final class SharedChannels
     {
         return TransportConfig.maxFrameLength(config.requestTermLength()) - RequestEncoder.APPEND_HEAD_LENGTH;
     }
+
+    /** The formation id of the latest cluster that has replaced another; 0 if there is none. */
+    public long replacedBy()
+    {
+        return directory().replacedBy();
+    }
 }

@@ -9,9 +9,11 @@ import java.util.concurrent.CompletionStage;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.Append;
 import io.synod.Consistency;
 import io.synod.OrderedLog;
 import io.synod.ReplicatedStateMachine;
+import io.synod.client.TaggedCommands;
 import io.synod.client.aeron.RemoteClient;
 import io.synod.protocol.CommandList;
 
@@ -33,6 +35,8 @@ public final class Request<T>
     /** A {@link CommandList} if {@link #count} is above 1, and otherwise the command or query. */
     DirectBuffer bytes;
     int count = 1;
+    /** Whether {@link #bytes} is a list from {@link TaggedCommands}. */
+    boolean isTagged;
     /** The number that the producer gave to the first command. */
     long number = NO_NUMBER;
     /** Null for commands. */
@@ -101,6 +105,23 @@ public final class Request<T>
         return request;
     }
 
+    /** Encodes commands with subjects or conditions. The result is the sequence of the first. */
+    public static Request<Long> tagged(final Append append)
+    {
+        final int count = Objects.requireNonNull(append, "append must not be null").parts().size();
+        final long length = TaggedCommands.lengthOf(append);
+        if (count > OrderedLog.MAX_ATOMIC_COMMANDS || length > MAX_LENGTH)
+        {
+            return tooLong(Outcome.SEQUENCE, "an append of " + count + " commands and " + length + " bytes exceeds " +
+                OrderedLog.MAX_ATOMIC_COMMANDS + " commands or limits.maxCommandLength: split it");
+        }
+        final Request<Long> request = new Request<>(Outcome.SEQUENCE);
+        request.count = count;
+        request.isTagged = true;
+        request.bytes = TaggedCommands.of(append);
+        return request;
+    }
+
     private static <T> Request<T> tooLong(final Outcome<T> outcome, final String message)
     {
         final Request<T> request = new Request<>(outcome);
@@ -144,6 +165,10 @@ public final class Request<T>
         if (consistency != null)
         {
             return client.ask(bytes, 0, bytes.capacity(), consistency);
+        }
+        if (isTagged)
+        {
+            return client.offerTagged(bytes, count);
         }
         if (count > 1 || number != NO_NUMBER)
         {

@@ -18,6 +18,7 @@ import io.synod.AckHandler;
 import io.synod.Acknowledged;
 import io.synod.AnswerHandler;
 import io.synod.Appender;
+import io.synod.ConflictException;
 import io.synod.OrderedLog;
 import io.synod.SynodException;
 import io.synod.UnknownOutcomeException;
@@ -350,6 +351,14 @@ public final class RequestQueue implements AckHandler, AnswerHandler
 
     private RuntimeException tooLong(final Request<?> request)
     {
+        if (request.isTagged)
+        {
+            final int overhead = request.count == 1 ? 0 : OrderedLog.ATOMIC_COMMAND_OVERHEAD;
+            return new TooLongException("an append that counts as " +
+                (request.bytes.capacity() + request.count * (overhead - CommandList.HEAD_LENGTH)) + " bytes, with " +
+                "its subjects and headers, is too long for maxCommandLength=" + client.maxCommandLength() + ": " +
+                Appender.describe(Appender.TOO_LONG));
+        }
         if (request.count > 1 && request.bytes.capacity() + request.count *
             (long)(OrderedLog.ATOMIC_COMMAND_OVERHEAD - CommandList.HEAD_LENGTH) <= client.maxCommandLength())
         {
@@ -493,6 +502,15 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         failSent(requestId, reason == ProducerCore.FAILED && rejection instanceof SynodException failure ?
             SynodException.unsafeToRetry(failure.reason(), failure.getMessage(), null) :
             rejection != null ? rejection : SynodException.of(reason));
+    }
+
+    @Override
+    public void onConflict(final long requestId, final long sequence)
+    {
+        if (sent.containsKey(requestId))
+        {
+            failSent(requestId, new ConflictException(sequence));
+        }
     }
 
     private void failSent(final long requestId, final RuntimeException reason)

@@ -19,6 +19,7 @@ import io.synod.client.aeron.RemoteSubscription;
 import io.synod.client.futures.FutureProducer;
 import io.synod.client.futures.LogFutures;
 import io.synod.client.sharing.SharedSources;
+import io.synod.support.SubjectFilter;
 import io.synod.transport.keys.Party;
 import io.synod.transport.keys.Party.Right;
 
@@ -29,7 +30,8 @@ import io.synod.transport.keys.Party.Right;
 public sealed class LogAccess permits NamedLogAccess
 {
     final LogConnector connector;
-    private final SharedSources sources = new SharedSources(this::openSource);
+    private final SharedSources sources = newSources(null);
+    private final OwnSessions sessions = new OwnSessions();
 
     LogAccess(final LogConnector connector)
     {
@@ -84,7 +86,26 @@ public sealed class LogAccess permits NamedLogAccess
 
     public RemoteClient newClient()
     {
-        return connector.newClient(connectHandle());
+        return newClient(connectHandle());
+    }
+
+    private RemoteClient newClient(final ClientConnection connection)
+    {
+        final RemoteClient client = connector.newClient(connection);
+        client.core().onSession(sessions::add);
+        return client;
+    }
+
+    /** See {@link OrderedLog#isOwn}. */
+    public boolean isOwn(final long sessionId)
+    {
+        return sessions.contains(replacedBy(), sessionId);
+    }
+
+    /** The formation id of the log that has replaced the first one at these addresses; 0 if none is known. */
+    long replacedBy()
+    {
+        return connector.channels.replacedBy();
     }
 
     public Appender newAppender()
@@ -104,7 +125,7 @@ public sealed class LogAccess permits NamedLogAccess
     /** Opens a connection for a producer's or named log's futures. The I/O thread of the main log polls it. */
     RemoteClient newChildClient()
     {
-        return connector.newClient(connect().withoutSharedWork());
+        return newClient(connect().withoutSharedWork());
     }
 
     /** Returns a factory for subscriptions whose start must be looked up. Throws if the log may not be read. */
@@ -114,13 +135,15 @@ public sealed class LogAccess permits NamedLogAccess
         return new Starts(log, this::newClient, localMember(), Starts.TIMEOUT);
     }
 
-    public Subscription subscribe(final OrderedLog log, final long fromSequence, final CommandHandler handler)
+    /** The filter is null for all commands. */
+    public Subscription subscribe(
+        final OrderedLog log, final long fromSequence, final SubjectFilter filter, final CommandHandler handler)
     {
         SubscriptionNames.check(fromSequence);
         party().requireLog(Right.READ);
         refuseIfGone();
         final CommandHandler reader = readerOf(log, handler);
-        return connector.register(sources.subscribe(fromSequence, reader, connector::remove));
+        return connector.register(sourcesFor(filter).subscribe(fromSequence, reader, connector::remove));
     }
 
     /** Returns the handler that receives the stored commands, and passes them on to the application's handler. */
@@ -131,20 +154,32 @@ public sealed class LogAccess permits NamedLogAccess
 
     /** Opens a named subscription that reads {@code log}. On a node, it can also read from other members. */
     public Subscription subscribe(
-        final OrderedLog log, final String name, final long fromSequence, final CommandHandler handler)
+        final OrderedLog log,
+        final String name,
+        final long fromSequence,
+        final SubjectFilter filter,
+        final CommandHandler handler)
     {
         SubscriptionNames.check(name);
         SubscriptionNames.check(fromSequence);
         party().requireLog(Right.READ);
         return connector.register(new NamedSubscription(connectHandle(), connector.owner.times(), name,
             fromSequence, from -> log.subscribe(from, handler),
-            localMember() == AdminRequests.ALL ? null : from -> sources.subscribe(from, handler, closed -> {}),
+            localMember() == AdminRequests.ALL ? null :
+                from -> sourcesFor(filter).subscribe(from, handler, closed -> {}),
             connector::remove, connector.owner.fault()));
     }
 
-    private RemoteSubscription openSource(final long from, final long formation, final CommandHandler handler)
+    /** A filtered subscription shares its stream with no other. */
+    private SharedSources sourcesFor(final SubjectFilter filter)
     {
-        return new RemoteSubscription(connectHandle(), connector.owner.times(), from, formation, handler);
+        return filter == null ? sources : newSources(filter);
+    }
+
+    private SharedSources newSources(final SubjectFilter filter)
+    {
+        return new SharedSources((from, formation, handler) ->
+            new RemoteSubscription(connectHandle(), connector.owner.times(), from, formation, filter, handler));
     }
 
     /** Runs a request on the client's I/O thread, and does not wait. Cancelling the future ends the request. */

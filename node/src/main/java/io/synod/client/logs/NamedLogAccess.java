@@ -115,6 +115,12 @@ public final class NamedLogAccess extends LogAccess
     }
 
     @Override
+    long replacedBy()
+    {
+        return route.lastFormation();
+    }
+
+    @Override
     public Appender newAppender()
     {
         require(Right.APPEND);

@@ -11,6 +11,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.CommandHandler;
 import io.synod.protocol.Verify;
+import io.synod.support.SubjectBuffer;
 
 /**
  * The most recent commands of a log. One thread at a time adds commands, overwriting the oldest, and never waits for a
@@ -24,6 +25,7 @@ final class CommandRing
     private static final int TIME_OFFSET = 0;
     private static final int SESSION_OFFSET = 8;
     private static final int LENGTH_OFFSET = 16;
+    private static final int SUBJECT_LENGTH_OFFSET = 20;
     private static final int HEADER_LENGTH = 24;
     /** The ring has one index slot for this many bytes. */
     private static final int BYTES_PER_SLOT = 64;
@@ -70,12 +72,23 @@ final class CommandRing
         private long timeNs;
         private long sessionId;
         private int length;
+        private int subjectLength;
+        private final SubjectBuffer withSubject = new SubjectBuffer();
 
         /** As for other subscriptions, the handler's buffer ends with the command, and is emptied after the call. */
         void handTo(final CommandHandler handler, final long sequence)
         {
             command.wrap(bytes, 0, length);
-            handler.onCommand(sequence, timeNs, sessionId, command, 0, length);
+            if (subjectLength == 0)
+            {
+                handler.onCommand(sequence, timeNs, sessionId, command, 0, length);
+            }
+            else
+            {
+                withSubject.show(command, length - subjectLength, subjectLength);
+                handler.onCommand(sequence, timeNs, sessionId, withSubject, 0, length - subjectLength);
+                withSubject.hide();
+            }
             command.wrap(bytes, 0, 0);
         }
 
@@ -131,8 +144,11 @@ final class CommandRing
     }
 
     /** Adds the next command, and returns how much of the capacity it takes; all of it if the command is large. */
-    int add(final long timeNs, final long sessionId, final DirectBuffer buffer, final int offset, final int length)
+    int add(final long timeNs, final long sessionId, final DirectBuffer buffer, final int offset, final int size)
     {
+        // The subject is stored after the command, and counts toward its length.
+        final DirectBuffer subject = SubjectBuffer.subjectOf(buffer);
+        final int length = size + subject.capacity();
         final long sequence = end.getPlain();
         final Storage current = storage == null ? allocate() : storage;
         final UnsafeBuffer records = current.records;
@@ -147,13 +163,19 @@ final class CommandRing
         records.putLong(at + TIME_OFFSET, timeNs);
         records.putLong(at + SESSION_OFFSET, sessionId);
         records.putInt(at + LENGTH_OFFSET, length);
+        records.putInt(at + SUBJECT_LENGTH_OFFSET, length - size);
         if (added == null)
         {
-            records.putBytes(at + HEADER_LENGTH, buffer, offset, length);
+            records.putBytes(at + HEADER_LENGTH, buffer, offset, size);
+            if (length > size)
+            {
+                records.putBytes(at + HEADER_LENGTH + size, subject, 0, length - size);
+            }
         }
         else
         {
-            buffer.getBytes(offset, added.bytes);
+            buffer.getBytes(offset, added.bytes, 0, size);
+            subject.getBytes(0, added.bytes, size, length - size);
             large = added;
         }
         current.positions[slotOf(sequence)] = position;
@@ -218,6 +240,7 @@ final class CommandRing
         into.timeNs = records.getLong(at + TIME_OFFSET);
         into.sessionId = records.getLong(at + SESSION_OFFSET);
         into.length = records.getInt(at + LENGTH_OFFSET);
+        into.subjectLength = records.getInt(at + SUBJECT_LENGTH_OFFSET);
         final Large kept = large;
         if (!stillHas(sequence))
         {

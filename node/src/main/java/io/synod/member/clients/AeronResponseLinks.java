@@ -11,6 +11,7 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.NanoClock;
 
 import io.synod.feed.FeedTable;
+import io.synod.feed.Selection;
 import io.synod.feed.TimeSearch;
 import io.synod.member.config.MemberConfig;
 import io.synod.retention.BackupSender;
@@ -251,12 +252,13 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
     }
 
     @Override
-    public void subscribe(final long connectionId, final long subscriptionId, final long fromSequence)
+    public void subscribe(
+        final long connectionId, final long subscriptionId, final long fromSequence, final Selection selection)
     {
         final CommandsEncoder outbox = commandsOutbox(connectionId);
         if (outbox != null)
         {
-            order((feeds, backups) -> feeds.subscribe(connectionId, outbox, subscriptionId, fromSequence));
+            order((feeds, backups) -> feeds.subscribe(connectionId, outbox, subscriptionId, fromSequence, selection));
         }
     }
 

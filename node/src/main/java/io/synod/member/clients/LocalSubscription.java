@@ -14,6 +14,7 @@ import io.synod.protocol.Entry;
 import io.synod.spi.EmptyRunHandler;
 import io.synod.spi.JournalSubscription;
 import io.synod.support.Causes;
+import io.synod.support.SubjectFilter;
 import io.synod.transport.client.BatchCursor;
 
 /**
@@ -28,12 +29,17 @@ public final class LocalSubscription extends WaitingSubscription implements Jour
     /** How often a reader tries a damaged entry again, and how long it waits for the repair before it fails. */
     private static final long REPAIR_POLL_NS = 5_000_000L;
     private static final long REPAIR_WAIT_NS = 10_000_000_000L;
+    /** A filtered poll returns after it has read this much. */
+    private static final int SCAN_BYTES = 1 << 20;
+    private static final int ENTRY_COST = 256;
 
     private final EntryReader reader;
     private final LogCursor cursor;
     private final DecidedWaiters waiters;
     private final DecidedWaiters.Waiter waiter = new DecidedWaiters.Waiter();
     private final CommandHandler handler;
+    /** Null for all commands. */
+    private final SubjectFilter filter;
     private final Consumer<LocalSubscription> onClose;
     private final Entry entry = new Entry();
     private final BatchCursor commands = new BatchCursor();
@@ -41,6 +47,7 @@ public final class LocalSubscription extends WaitingSubscription implements Jour
     private long seenThrough;
     /** Whether the last poll has delivered all that it could read. */
     private boolean isDrained;
+    private int scannedBytes;
 
     /** The command at which a damaged entry last stopped this subscription, and since when. */
     private long damagedSequence;
@@ -50,11 +57,13 @@ public final class LocalSubscription extends WaitingSubscription implements Jour
         final EntryReader reader,
         final DecidedWaiters waiters,
         final long fromSequence,
+        final SubjectFilter filter,
         final CommandHandler handler,
         final Consumer<LocalSubscription> onClose)
     {
         this.reader = reader;
         this.waiters = waiters;
+        this.filter = filter;
         this.handler = handler;
         this.onClose = onClose;
         cursor = new LogCursor(reader);
@@ -85,8 +94,8 @@ public final class LocalSubscription extends WaitingSubscription implements Jour
         isDrained = false;
         // A slow reader may never find the log empty, and still maps the segment that it has left.
         reader.releaseTruncated();
-        int handed = 0;
-        while (handed < limit && !use.isClosing() && cursor.read(decided, entry))
+        int handed = filter == null ? 0 : readFiltered(decided, limit);
+        while (filter == null && handed < limit && !use.isClosing() && cursor.read(decided, entry))
         {
             commands.wrap(entry.buffer(), entry.offset(), entry.length(), entry.firstSequence())
                 .skipTo(cursor.nextSequence());
@@ -108,14 +117,36 @@ public final class LocalSubscription extends WaitingSubscription implements Jour
                 failUnlessRepairIsLikely();
             }
         }
-        isDrained = handed < limit;
+        isDrained = handed < limit && scannedBytes < SCAN_BYTES;
+        return handed;
+    }
+
+    private int readFiltered(final long decided, final int limit)
+    {
+        int handed = 0;
+        scannedBytes = 0;
+        while (handed < limit && scannedBytes < SCAN_BYTES && !use.isClosing() && cursor.read(decided, entry))
+        {
+            scannedBytes += ENTRY_COST + entry.length();
+            commands.wrap(entry.buffer(), entry.offset(), entry.length(), entry.firstSequence());
+            while (handed < limit && !use.isClosing() && cursor.nextSequence() < entry.nextSequence())
+            {
+                if (commands.nextMatch(filter, cursor.nextSequence()))
+                {
+                    cursor.moveTo(commands.sequence());
+                    commands.handTo(handler, entry.timeNs());
+                    handed++;
+                }
+                cursor.moveTo(commands.sequence() + 1);
+            }
+        }
         return handed;
     }
 
     /** Delivers the current command, or up to {@code limit} empty ones, and returns their number. */
     private int deliver(final int limit)
     {
-        if (commands.length() == 0 && handler instanceof EmptyRunHandler runs)
+        if (commands.length() == 0 && commands.subjectLength() == 0 && handler instanceof EmptyRunHandler runs)
         {
             final int count = runs.onEmptyRun(commands.sequence(), commands.emptyRun(limit), entry.timeNs());
             commands.passEmpty(count);
@@ -144,6 +175,10 @@ public final class LocalSubscription extends WaitingSubscription implements Jour
     @Override
     public void await(final long maxNs)
     {
+        if (scannedBytes >= SCAN_BYTES)
+        {
+            return;
+        }
         waiters.await(waiter, seenThrough, Math.min(maxNs, cursor.isDamaged() ? REPAIR_POLL_NS : MAX_WAIT_NS));
     }
 

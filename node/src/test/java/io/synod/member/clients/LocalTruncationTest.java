@@ -36,7 +36,8 @@ final class LocalTruncationTest
             assertEquals(sequence, buffer.getLong(offset));
             next++;
         };
-        return new LocalSubscription(log, new DecidedWaiters(() -> decidedThrough), fromSequence, handler, closed ->
+        return new LocalSubscription(
+            log, new DecidedWaiters(() -> decidedThrough), fromSequence, null, handler, closed ->
         {
             // Nothing to release.
         });

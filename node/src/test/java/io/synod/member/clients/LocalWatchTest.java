@@ -22,7 +22,7 @@ class LocalWatchTest
 
     private LocalSubscription subscribe()
     {
-        return new LocalSubscription(new TruncatedLog(), waiters, 1,
+        return new LocalSubscription(new TruncatedLog(), waiters, 1, null,
             (sequence, timeNs, sessionId, buffer, offset, length) -> {}, closed -> {});
     }
 

@@ -6,15 +6,18 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 
 import org.agrona.DirectBuffer;
 import org.agrona.collections.IntArrayList;
 
+import io.synod.CommandHandler;
 import io.synod.memory.MemoryRecord;
 import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.EntryKind;
+import io.synod.protocol.Rejection;
 import io.synod.session.SessionTable;
 
 /**
@@ -41,6 +44,9 @@ public final class OrderChecker
     private final Set<Long> restored = new HashSet<>();
     private final PositionChecker positions = new PositionChecker();
     private final ProducerChecker producers = new ProducerChecker();
+    private final ConditionChecker conditions = new ConditionChecker();
+    /** The rejected request ids of each session, in order. */
+    private final Map<Long, List<Long>> rejectedOf = new HashMap<>();
     private long slots;
     private long lastTimeNs = Long.MIN_VALUE;
     /** Whether each command begins with a unique number. */
@@ -85,6 +91,7 @@ public final class OrderChecker
         switch (record.kind())
         {
             case EntryKind.BATCH -> onBatch(record);
+            case EntryKind.REJECTION -> onRejection(record.body());
             case EntryKind.SESSION_OPEN -> lastRequestOf.put(record.slot(), 0L);
             case EntryKind.SESSION_CLOSE -> lastRequestOf.remove(BatchDescriptor.sessionId(record.body(), 0));
             case EntryKind.SUBSCRIPTION -> positions.onDecided(record);
@@ -125,6 +132,8 @@ public final class OrderChecker
         decided.clear();
         positions.clear();
         producers.clear();
+        conditions.clear();
+        rejectedOf.clear();
         slots = 0;
         lastTimeNs = Long.MIN_VALUE;
         restored.removeIf(slot -> slot > throughSlot);
@@ -148,11 +157,42 @@ public final class OrderChecker
             final long command =
                 numberOf(sessionId, requestId, record.body(), at + BatchDescriptor.HEADER_LENGTH);
             Violation.check(seen.add(command), "I14", "command {} is in the log twice", command);
+            conditions.onDecided(command, record.body().getStringWithoutLengthUtf8(
+                at + BatchDescriptor.HEADER_LENGTH + BatchDescriptor.length(record.body(), at),
+                BatchDescriptor.subjectLength(record.body(), at)), i == record.commandCount() - 1);
             commands.add(command);
             records.add(record);
             offsets.addInt(at);
-            at += BatchDescriptor.alignedLength(BatchDescriptor.length(record.body(), at));
+            at += BatchDescriptor.storedLength(record.body(), at);
         }
+    }
+
+    private void onRejection(final DirectBuffer body)
+    {
+        final long sessionId = BatchDescriptor.sessionId(body, 0);
+        for (int i = 0; i < Rejection.count(body, 0); i++)
+        {
+            final long requestId = BatchDescriptor.requestId(body, 0) + i;
+            Violation.check(Objects.equals(lastRequestOf.put(sessionId, requestId), requestId - 1), "I12",
+                "request {} of session {} is rejected out of order", requestId, sessionId);
+            rejectedOf.computeIfAbsent(sessionId, id -> new ArrayList<>()).add(requestId);
+        }
+    }
+
+    /** The request id of a session's command, which is given by its index among those in the log, from 1. */
+    public long requestIdOf(final long sessionId, final long index)
+    {
+        long requestId = index;
+        for (final long rejected : rejectedOf.getOrDefault(sessionId, List.of()))
+        {
+            requestId += rejected <= requestId ? 1 : 0;
+        }
+        return requestId;
+    }
+
+    public ConditionChecker conditions()
+    {
+        return conditions;
     }
 
     /** Checks a member's session table after it has decided up to {@code slot}. */
@@ -226,6 +266,10 @@ public final class OrderChecker
         Violation.check(isSame, "I9",
             "a subscriber read at sequence {} a command of session {} with {} bytes that differs from the log's",
             sequence, sessionId, length);
+        final DirectBuffer subject = CommandHandler.subjectOf(buffer);
+        Violation.check(
+            conditions.subjectAt(sequence).equals(subject.getStringWithoutLengthUtf8(0, subject.capacity())),
+            "I9", "a subscriber read sequence {} with another subject", sequence);
     }
 
     /** Whether a session is closed according to the order. A session's id is the slot that opened it. */

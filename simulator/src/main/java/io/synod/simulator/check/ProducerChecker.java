@@ -140,7 +140,7 @@ public final class ProducerChecker
             {
                 onCommand(name, id, record.firstSequence() + i);
             }
-            at += BatchDescriptor.alignedLength(length);
+            at += BatchDescriptor.storedLength(record.body(), at);
         }
         Violation.check(nextInAtomic == 0, "I23", "slot {} ends in the middle of an atomic append", record.slot());
     }

@@ -60,7 +60,7 @@ public final class BatchBoundaries
                     sequence + ", which can be restored only as a whole: use " + (before > 0 ? before + " or " : "") +
                     sequence);
             }
-            offset += BatchDescriptor.alignedLength(length);
+            offset += BatchDescriptor.storedLength(buffer, offset);
         }
     }
 }

@@ -2,6 +2,7 @@
 package io.synod.transport.client;
 
 import io.synod.codecs.client.AcksDecoder;
+import io.synod.protocol.Rejection;
 import io.synod.transport.FrameError;
 import io.synod.transport.FrameLayout;
 
@@ -50,7 +51,7 @@ final class AcksReader
             }
             runs.addRun(firstRequestId, firstSequence, requests);
             nextRequestId = firstRequestId + requests;
-            leastSequence = firstSequence + requests;
+            leastSequence = Rejection.isRejection(firstSequence) ? leastSequence : firstSequence + requests;
         }
         inbox.onAcks(memberId, runs);
         return FrameError.NONE;

@@ -7,9 +7,12 @@ import org.agrona.collections.Long2LongHashMap;
 import io.synod.codecs.client.AppendAtomicDecoder;
 import io.synod.codecs.client.AppendBatchDecoder;
 import io.synod.codecs.client.AppendDecoder;
+import io.synod.codecs.client.AppendTaggedDecoder;
 import io.synod.codecs.client.AppendWideDecoder;
 import io.synod.codecs.client.BodyDecoder;
 import io.synod.protocol.CommandList;
+import io.synod.protocol.TaggedCommand;
+import io.synod.support.SubjectText;
 import io.synod.transport.FrameError;
 import io.synod.transport.FrameLayout;
 
@@ -37,6 +40,7 @@ final class AppendReader
     private final AppendBatchDecoder batch = new AppendBatchDecoder();
     private final AppendAtomicDecoder atomic = new AppendAtomicDecoder();
     private final AppendWideDecoder wide = new AppendWideDecoder();
+    private final AppendTaggedDecoder tagged = new AppendTaggedDecoder();
     /** For each connection, the first request of a batch for which the inbox had no capacity. */
     private final Long2LongHashMap retainedRequests = new Long2LongHashMap(NOTHING);
     private final RequestInbox inbox;
@@ -53,7 +57,8 @@ final class AppendReader
     static boolean isAppend(final int templateId)
     {
         return templateId == AppendDecoder.TEMPLATE_ID || templateId == AppendBatchDecoder.TEMPLATE_ID ||
-            templateId == AppendAtomicDecoder.TEMPLATE_ID || templateId == AppendWideDecoder.TEMPLATE_ID;
+            templateId == AppendAtomicDecoder.TEMPLATE_ID || templateId == AppendWideDecoder.TEMPLATE_ID ||
+            templateId == AppendTaggedDecoder.TEMPLATE_ID;
     }
 
     /** Whether all commands of the last frame were accepted. If not, the frame must be passed again. */
@@ -81,7 +86,7 @@ final class AppendReader
             atomic.wrap(buffer, frame.blockOffset(), frame.blockLength(), frame.version());
             return readAtomic(connectionId, buffer, from, frame.bodyLength());
         }
-        // AppendWide begins with the same fields.
+        // AppendWide and AppendTagged begin with the same fields.
         batch.wrap(buffer, frame.blockOffset(), frame.blockLength(), frame.version());
         final int count = CommandList.count(buffer, from, frame.bodyLength());
         if (count == 0)
@@ -94,6 +99,10 @@ final class AppendReader
             return refusal == FrameError.NONE ? FrameError.REQUEST_ID : refusal;
         }
         final long retained = retainedWithin(connectionId, count);
+        if (frame.templateId() == AppendTaggedDecoder.TEMPLATE_ID)
+        {
+            return readTagged(frame, connectionId, retained, count);
+        }
         if (frame.templateId() == AppendWideDecoder.TEMPLATE_ID)
         {
             final long oldest =
@@ -125,6 +134,82 @@ final class AppendReader
         }
         isTaken = inbox.onAppendAtomic(connectionId, atomic.sessionId(), atomic.requestId(), buffer, from, length);
         return FrameError.NONE;
+    }
+
+    private FrameError readTagged(
+        final FrameLayout frame, final long connectionId, final long retained, final int count)
+    {
+        final DirectBuffer buffer = frame.buffer();
+        final int limit = frame.bodyOffset() + frame.bodyLength();
+        tagged.wrap(buffer, frame.blockOffset(), frame.blockLength(), frame.version());
+        final long oldest = tagged.oldestRequestId();
+        if (!ClientRules.isIdOrNone(oldest) || oldest > tagged.requestId())
+        {
+            return FrameError.REQUEST_ID;
+        }
+        if (!ClientRules.isFlag(tagged.isAtomic()))
+        {
+            return FrameError.FLAGS;
+        }
+        if (!areTagged(buffer, frame.bodyOffset(), limit))
+        {
+            return FrameError.MALFORMED_BODY;
+        }
+        if (oldest != 0 && !inbox.onAppendWide(connectionId, tagged.sessionId(), oldest, count))
+        {
+            return FrameError.NONE;
+        }
+        isTaken = tagged.isAtomic() == 0 ? takeTagged(connectionId, retained, buffer, frame.bodyOffset(), limit) :
+            inbox.onAppendTagged(
+                connectionId, tagged.sessionId(), tagged.requestId(), buffer, frame.bodyOffset(), frame.bodyLength());
+        return FrameError.NONE;
+    }
+
+    /** As {@link #takeAll}. A conflict ends a run, and another one may follow it. */
+    private boolean takeTagged(
+        final long connectionId, final long retained, final DirectBuffer buffer, final int from, final int limit)
+    {
+        final long sessionId = tagged.sessionId();
+        long nextId = Math.max(retained, tagged.requestId());
+        int at = from;
+        for (long id = tagged.requestId(); at < limit; id++)
+        {
+            final int end = at + LENGTH_LENGTH + CommandList.lengthAt(buffer, at);
+            if (id == nextId)
+            {
+                if (!inbox.onAppendTagged(connectionId, sessionId, id, buffer, at, end - at))
+                {
+                    retain(connectionId, id);
+                    return false;
+                }
+                final boolean mayRun = runInbox != null && end < limit;
+                nextId += 1 +
+                    (mayRun ? runInbox.onTaggedRun(connectionId, sessionId, id + 1, buffer, end, limit - end) : 0);
+            }
+            at = end;
+        }
+        return true;
+    }
+
+    private static boolean areTagged(final DirectBuffer buffer, final int from, final int limit)
+    {
+        int end = from;
+        while (end < limit)
+        {
+            final int length = CommandList.lengthAt(buffer, end);
+            end += LENGTH_LENGTH + length;
+            if (!TaggedCommand.isWellFormed(buffer, end, length))
+            {
+                return false;
+            }
+            final int subjectLength = TaggedCommand.subjectLength(buffer, end);
+            final int subjectOffset = end - TaggedCommand.tagLength(buffer, end);
+            if (subjectLength > 0 && !SubjectText.isValid(buffer, subjectOffset, subjectLength))
+            {
+                return false;
+            }
+        }
+        return true;
     }
 
     /**

@@ -7,12 +7,16 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.CommandHandler;
 import io.synod.annotation.Internal;
 import io.synod.protocol.BatchDescriptor;
+import io.synod.support.SubjectBuffer;
+import io.synod.support.SubjectFilter;
 
 /** Iterates over the commands of a batch, without copying. */
 @Internal
 public final class BatchCursor
 {
     private final UnsafeBuffer command = new UnsafeBuffer(0, 0);
+    /** Null until a command has a subject. */
+    private SubjectBuffer withSubject;
     private DirectBuffer buffer;
     private int next;
     private int limit;
@@ -34,6 +38,7 @@ public final class BatchCursor
     {
         wrap(null, 0, 0, 0);
         command.wrap(0, 0);
+        withSubject = null;
     }
 
     public boolean next()
@@ -43,9 +48,31 @@ public final class BatchCursor
             return false;
         }
         at = next;
-        next += BatchDescriptor.alignedLength(BatchDescriptor.length(buffer, at));
+        next += BatchDescriptor.storedLength(buffer, at);
         nextSequence++;
         return true;
+    }
+
+    /** Moves to the next command that is not before a sequence, and passes a filter. The batch may contain skips. */
+    public boolean nextMatch(final SubjectFilter filter, final long fromSequence)
+    {
+        while (next())
+        {
+            if (BatchDescriptor.isSkip(buffer, at))
+            {
+                nextSequence += requestId() - 1;
+            }
+            else if (sequence() >= fromSequence && matches(filter))
+            {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean matches(final SubjectFilter filter)
+    {
+        return filter.matches(sequence(), buffer, offset() + length(), subjectLength());
     }
 
     /** The number of consecutive empty commands from the current one on, up to {@code maxCount}. */
@@ -53,7 +80,8 @@ public final class BatchCursor
     {
         final int most = Math.min(maxCount, (limit - at) / BatchDescriptor.HEADER_LENGTH);
         int count = 0;
-        while (count < most && BatchDescriptor.length(buffer, at + count * BatchDescriptor.HEADER_LENGTH) == 0)
+        while (count < most && BatchDescriptor.HEADER_LENGTH ==
+            BatchDescriptor.storedLength(buffer, at + count * BatchDescriptor.HEADER_LENGTH))
         {
             count++;
         }
@@ -84,9 +112,23 @@ public final class BatchCursor
      */
     public void handTo(final CommandHandler handler, final long timeNs)
     {
+        if (subjectLength() > 0)
+        {
+            handWithSubject(handler, timeNs);
+            return;
+        }
         command.wrap(buffer, 0, offset() + length());
         handler.onCommand(sequence(), timeNs, sessionId(), command, offset(), length());
         command.wrap(command, 0, 0);
+    }
+
+    private void handWithSubject(final CommandHandler handler, final long timeNs)
+    {
+        final SubjectBuffer view = withSubject == null ? new SubjectBuffer() : withSubject;
+        withSubject = view;
+        view.show(buffer, offset() + length(), subjectLength());
+        handler.onCommand(sequence(), timeNs, sessionId(), view, offset(), length());
+        view.hide();
     }
 
     public long sequence()
@@ -117,5 +159,11 @@ public final class BatchCursor
     public int length()
     {
         return BatchDescriptor.length(buffer, at);
+    }
+
+    /** The length of the subject, which follows the command; 0 if there is none. */
+    public int subjectLength()
+    {
+        return BatchDescriptor.subjectLength(buffer, at);
     }
 }

@@ -9,6 +9,7 @@ import io.synod.codecs.client.AnswersLostDecoder;
 import io.synod.codecs.client.AppendAtomicDecoder;
 import io.synod.codecs.client.AppendBatchDecoder;
 import io.synod.codecs.client.AppendDecoder;
+import io.synod.codecs.client.AppendTaggedDecoder;
 import io.synod.codecs.client.AppendWideDecoder;
 import io.synod.codecs.client.AskAnswersDecoder;
 import io.synod.codecs.client.AskBackupDecoder;
@@ -54,6 +55,7 @@ import io.synod.codecs.client.SnapshotTakenDecoder;
 import io.synod.codecs.client.StartFoundDecoder;
 import io.synod.codecs.client.StatusDecoder;
 import io.synod.codecs.client.SubscribeDecoder;
+import io.synod.codecs.client.SubscribeFilteredDecoder;
 import io.synod.codecs.client.TakeSnapshotDecoder;
 import io.synod.codecs.client.UnsubscribeDecoder;
 import io.synod.codecs.client.VersionStatusDecoder;
@@ -76,6 +78,8 @@ final class ClientFormats
         .withBody(AppendBatchDecoder.TEMPLATE_ID, AppendBatchDecoder.BLOCK_LENGTH)
         .withBody(AppendAtomicDecoder.TEMPLATE_ID, AppendAtomicDecoder.BLOCK_LENGTH)
         .withBody(AppendWideDecoder.TEMPLATE_ID, AppendWideDecoder.BLOCK_LENGTH)
+        .withBody(AppendTaggedDecoder.TEMPLATE_ID, AppendTaggedDecoder.BLOCK_LENGTH)
+        .withBody(SubscribeFilteredDecoder.TEMPLATE_ID, SubscribeFilteredDecoder.BLOCK_LENGTH)
         .withBody(OpenProducerDecoder.TEMPLATE_ID, OpenProducerDecoder.BLOCK_LENGTH)
         .withBody(SavePositionDecoder.TEMPLATE_ID, SavePositionDecoder.BLOCK_LENGTH)
         .withBody(AskPositionDecoder.TEMPLATE_ID, AskPositionDecoder.BLOCK_LENGTH)

@@ -10,6 +10,8 @@ public final class MemberState
 {
     /** The first version of the client schema that has producers and atomic appends. */
     static final int PRODUCERS_SINCE_VERSION = 4;
+    /** The first version of the client schema whose members have filters, and whose clients can read subjects. */
+    public static final int SUBJECTS_SINCE_VERSION = 6;
 
     private long leaderBallot;
     private boolean isLeader;
@@ -24,6 +26,7 @@ public final class MemberState
     private long formation;
     private boolean knowsPositions = true;
     private boolean knowsProducers = true;
+    private boolean knowsFilters = true;
 
     /** Sets the ballot of the member's leader ({@link Ballot#NONE} if unknown), and whether the member leads. */
     public MemberState leader(final long newLeaderBallot, final boolean leads)
@@ -156,5 +159,23 @@ public final class MemberState
     public boolean knowsProducers()
     {
         return knowsProducers;
+    }
+
+    public MemberState knowsFilters(final boolean newKnowsFilters)
+    {
+        knowsFilters = newKnowsFilters;
+        return this;
+    }
+
+    /** Whether the member serves filtered subscriptions. One that does not has no subjects either. */
+    public boolean knowsFilters()
+    {
+        return knowsFilters;
+    }
+
+    /** Whether a leader takes subjects and conditions. Like wide windows, they need release 1.1.0 on all members. */
+    public boolean takesSubjects()
+    {
+        return wideWindow > 0;
     }
 }

@@ -155,6 +155,7 @@ public final class ReplyAdapter extends CountedFrames
             .formation(frame.version() == 0 ? 0 : memberState.formation())
             .wideWindow(Math.max(0, memberState.wideWindow()))
             .knowsPositions(frame.version() != 0)
+            .knowsFilters(frame.version() >= MemberState.SUBJECTS_SINCE_VERSION)
             .knowsProducers(frame.version() >= MemberState.PRODUCERS_SINCE_VERSION);
         inbox.onMemberState(memberId, state);
         return FrameError.NONE;

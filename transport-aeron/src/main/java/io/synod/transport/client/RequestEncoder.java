@@ -3,12 +3,14 @@ package io.synod.transport.client;
 
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.annotation.Internal;
 import io.synod.codecs.client.ActivateVersionsEncoder;
 import io.synod.codecs.client.AppendAtomicEncoder;
 import io.synod.codecs.client.AppendBatchEncoder;
 import io.synod.codecs.client.AppendEncoder;
+import io.synod.codecs.client.AppendTaggedEncoder;
 import io.synod.codecs.client.AppendWideEncoder;
 import io.synod.codecs.client.AskAnswersEncoder;
 import io.synod.codecs.client.AskBackupEncoder;
@@ -28,10 +30,12 @@ import io.synod.codecs.client.OpenSessionEncoder;
 import io.synod.codecs.client.SavePositionEncoder;
 import io.synod.codecs.client.SkipEncoder;
 import io.synod.codecs.client.SubscribeEncoder;
+import io.synod.codecs.client.SubscribeFilteredEncoder;
 import io.synod.codecs.client.TakeSnapshotEncoder;
 import io.synod.codecs.client.UnsubscribeEncoder;
 import io.synod.protocol.ConfigException;
 import io.synod.session.ProducerClaim;
+import io.synod.support.SubjectFilter;
 
 /** Encodes the requests of a client to one member. Does not allocate after construction, and does not copy commands. */
 @Internal
@@ -40,6 +44,8 @@ public final class RequestEncoder implements RequestOutbox
     /** Length of the frame of an append without its command. */
     public static final int APPEND_HEAD_LENGTH =
         ClientHead.BLOCK + AppendEncoder.BLOCK_LENGTH + ClientHead.BODY_HEADER_LENGTH;
+    /** By how much the head of any request with commands may exceed {@link #APPEND_HEAD_LENGTH}. */
+    public static final int MAX_EXTRA_HEAD_LENGTH = AppendTaggedEncoder.BLOCK_LENGTH - AppendEncoder.BLOCK_LENGTH;
 
     private static final int MAX_HEAD_LENGTH = ClientHead.BLOCK + ConnectEncoder.BLOCK_LENGTH +
         ClientHead.BODY_HEADER_LENGTH + RequestInbox.MAX_CHANNEL_LENGTH;
@@ -52,6 +58,7 @@ public final class RequestEncoder implements RequestOutbox
     private final AppendBatchEncoder appendBatch = new AppendBatchEncoder();
     private final AppendAtomicEncoder appendAtomic = new AppendAtomicEncoder();
     private final AppendWideEncoder appendWide = new AppendWideEncoder();
+    private final AppendTaggedEncoder appendTagged = new AppendTaggedEncoder();
     private final OpenProducerEncoder openProducer = new OpenProducerEncoder();
     private final CloseSessionEncoder closeSession = new CloseSessionEncoder();
     private final AskAnswersEncoder askAnswers = new AskAnswersEncoder();
@@ -178,6 +185,25 @@ public final class RequestEncoder implements RequestOutbox
     }
 
     @Override
+    public boolean sendAppendTagged(
+        final long sessionId,
+        final long requestId,
+        final long oldestRequestId,
+        final boolean isAtomic,
+        final DirectBuffer list,
+        final int offset,
+        final int length)
+    {
+        appendTagged.wrap(buffer, ClientHead.BLOCK)
+            .sessionId(sessionId)
+            .requestId(requestId)
+            .oldestRequestId(oldestRequestId)
+            .isAtomic(isAtomic ? 1 : 0);
+        return head.sendWithBody(
+            AppendTaggedEncoder.TEMPLATE_ID, AppendTaggedEncoder.BLOCK_LENGTH, list, offset, length);
+    }
+
+    @Override
     public boolean sendOpenProducer(final long nonce, final ProducerClaim claim)
     {
         openProducer.wrap(buffer, ClientHead.BLOCK)
@@ -225,6 +251,18 @@ public final class RequestEncoder implements RequestOutbox
             .subscriptionId(subscriptionId)
             .fromSequence(fromSequence);
         return head.send(SubscribeEncoder.TEMPLATE_ID, SubscribeEncoder.BLOCK_LENGTH, subscribe.limit());
+    }
+
+    @Override
+    public boolean sendSubscribeFiltered(final long subscriptionId, final long fromSequence, final SubjectFilter filter)
+    {
+        final UnsafeBuffer patterns = new UnsafeBuffer(filter.encode());
+        new SubscribeFilteredEncoder().wrap(buffer, ClientHead.BLOCK)
+            .subscriptionId(subscriptionId)
+            .fromSequence(fromSequence)
+            .filterFromSequence(filter.fromSequence());
+        return head.sendWithBody(SubscribeFilteredEncoder.TEMPLATE_ID, SubscribeFilteredEncoder.BLOCK_LENGTH,
+            patterns, 0, patterns.capacity());
     }
 
     @Override

@@ -5,6 +5,7 @@ import org.agrona.DirectBuffer;
 
 import io.synod.annotation.Internal;
 import io.synod.session.ProducerClaim;
+import io.synod.support.SubjectFilter;
 
 /**
  * Receives clients' requests on the member. Each method matches one of {@link RequestOutbox}, such as {@code onConnect}
@@ -66,11 +67,17 @@ public interface RequestInbox
      */
     boolean onAppendWide(long connectionId, long sessionId, long oldestRequestId, int count);
 
+    /** Like {@link #onAppendAtomic}, for a list of one or more valid {@link io.synod.protocol.TaggedCommand}s. */
+    boolean onAppendTagged(
+        long connectionId, long sessionId, long requestId, DirectBuffer list, int offset, int length);
+
     void onOpenProducer(long connectionId, long nonce, ProducerClaim claim);
 
     void onCloseSession(long connectionId, long sessionId);
 
     void onSubscribe(long connectionId, long subscriptionId, long fromSequence);
+
+    void onSubscribeFiltered(long connectionId, long subscriptionId, long fromSequence, SubjectFilter filter);
 
     void onUnsubscribe(long connectionId, long subscriptionId);
 

@@ -7,6 +7,7 @@ import io.synod.annotation.Internal;
 import io.synod.codecs.client.AppendAtomicDecoder;
 import io.synod.codecs.client.AppendBatchDecoder;
 import io.synod.codecs.client.AppendDecoder;
+import io.synod.codecs.client.AppendTaggedDecoder;
 import io.synod.codecs.client.AppendWideDecoder;
 import io.synod.codecs.client.AskAnswersDecoder;
 import io.synod.codecs.client.ClientHeaderDecoder;
@@ -35,7 +36,8 @@ public final class RequestOrder
         {
             case OpenSessionDecoder.TEMPLATE_ID, AskAnswersDecoder.TEMPLATE_ID, AppendDecoder.TEMPLATE_ID,
                 AppendBatchDecoder.TEMPLATE_ID, CloseSessionDecoder.TEMPLATE_ID, DisconnectDecoder.TEMPLATE_ID,
-                AppendAtomicDecoder.TEMPLATE_ID, AppendWideDecoder.TEMPLATE_ID, OpenProducerDecoder.TEMPLATE_ID -> true;
+                AppendAtomicDecoder.TEMPLATE_ID, AppendWideDecoder.TEMPLATE_ID, OpenProducerDecoder.TEMPLATE_ID,
+                AppendTaggedDecoder.TEMPLATE_ID -> true;
             default -> false;
         };
     }

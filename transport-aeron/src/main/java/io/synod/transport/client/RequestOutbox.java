@@ -5,6 +5,7 @@ import org.agrona.DirectBuffer;
 
 import io.synod.annotation.Internal;
 import io.synod.session.ProducerClaim;
+import io.synod.support.SubjectFilter;
 
 /**
  * Sends a client's requests to one member, where {@link RequestInbox} receives them. Under back pressure, a method
@@ -54,6 +55,16 @@ public interface RequestOutbox
     boolean sendAppendWide(
         long sessionId, long requestId, long oldestRequestId, DirectBuffer list, int offset, int length);
 
+    /**
+     * As {@link #sendAppendBatch}, for {@link io.synod.protocol.TaggedCommand}s, if the leader
+     * {@linkplain MemberState#takesSubjects takes them}.
+     *
+     * @param oldestRequestId as for {@link #sendAppendWide}; 0 for requests within {@link MemberState#maxInFlight}.
+     */
+    boolean sendAppendTagged(
+        long sessionId, long requestId, long oldestRequestId, boolean isAtomic, DirectBuffer list, int offset,
+        int length);
+
     /** Asks for a new session under a producer's name. */
     boolean sendOpenProducer(long nonce, ProducerClaim claim);
 
@@ -64,6 +75,9 @@ public interface RequestOutbox
      * chooses the id. The id and the sequence are at least 1.
      */
     boolean sendSubscribe(long subscriptionId, long fromSequence);
+
+    /** As {@link #sendSubscribe}, if the member {@linkplain MemberState#knowsFilters knows filters}. */
+    boolean sendSubscribeFiltered(long subscriptionId, long fromSequence, SubjectFilter filter);
 
     boolean sendUnsubscribe(long subscriptionId);
 

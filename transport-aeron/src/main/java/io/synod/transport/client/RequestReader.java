@@ -20,12 +20,14 @@ import io.synod.codecs.client.OpenSessionDecoder;
 import io.synod.codecs.client.SavePositionDecoder;
 import io.synod.codecs.client.SkipDecoder;
 import io.synod.codecs.client.SubscribeDecoder;
+import io.synod.codecs.client.SubscribeFilteredDecoder;
 import io.synod.codecs.client.TakeSnapshotDecoder;
 import io.synod.codecs.client.UnsubscribeDecoder;
 import io.synod.protocol.MembershipDescriptor;
 import io.synod.protocol.ProducerDescriptor;
 import io.synod.session.OwnerRecord;
 import io.synod.session.ProducerClaim;
+import io.synod.support.SubjectFilter;
 import io.synod.transport.FieldRules;
 import io.synod.transport.FrameError;
 import io.synod.transport.FrameLayout;
@@ -77,6 +79,7 @@ final class RequestReader
             case AskAnswersDecoder.TEMPLATE_ID -> onAskAnswers(frame, connectionId);
             case AskMachineDecoder.TEMPLATE_ID -> onAskMachine(frame, connectionId);
             case SubscribeDecoder.TEMPLATE_ID -> onSubscribe(frame, connectionId);
+            case SubscribeFilteredDecoder.TEMPLATE_ID -> onSubscribeFiltered(frame, connectionId);
             case UnsubscribeDecoder.TEMPLATE_ID -> onUnsubscribe(frame, connectionId);
             case CreditDecoder.TEMPLATE_ID -> onCredit(frame, connectionId);
             case AskStatusDecoder.TEMPLATE_ID -> onAskStatus(frame, connectionId);
@@ -234,6 +237,28 @@ final class RequestReader
             return FrameError.SEQUENCE;
         }
         inbox.onSubscribe(connectionId, subscriptionId, fromSequence);
+        return FrameError.NONE;
+    }
+
+    private FrameError onSubscribeFiltered(final FrameLayout frame, final long connectionId)
+    {
+        final SubscribeFilteredDecoder request = new SubscribeFilteredDecoder()
+            .wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
+        if (!ClientRules.isId(request.subscriptionId()))
+        {
+            return FrameError.SUBSCRIPTION;
+        }
+        if (!ClientRules.isId(request.fromSequence()) || !ClientRules.isId(request.filterFromSequence()))
+        {
+            return FrameError.SEQUENCE;
+        }
+        final SubjectFilter filter =
+            SubjectFilter.decode(frame.buffer(), frame.bodyOffset(), frame.bodyLength(), request.filterFromSequence());
+        if (filter == null)
+        {
+            return FrameError.MALFORMED_BODY;
+        }
+        inbox.onSubscribeFiltered(connectionId, request.subscriptionId(), request.fromSequence(), filter);
         return FrameError.NONE;
     }
 

@@ -19,4 +19,12 @@ public interface RunInbox extends RequestInbox
      * @return the number of commands that were taken, which may be 0.
      */
     int onAppendRun(long connectionId, long sessionId, long firstRequestId, DirectBuffer list, int offset, int length);
+
+    /** As {@link #onAppendRun}, with the effect of {@link RequestInbox#onAppendTagged} for each command. */
+    default int onTaggedRun(
+        final long connectionId, final long sessionId, final long firstRequestId, final DirectBuffer list,
+        final int offset, final int length)
+    {
+        return 0;
+    }
 }

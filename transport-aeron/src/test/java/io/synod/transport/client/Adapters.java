@@ -40,7 +40,7 @@ final class Adapters
             return commands.onFrame(buffer, offset, length) && commands.count(FrameError.NONE) > accepted;
         }
         final boolean isLaterRequest = templateId == ActivateVersionsDecoder.TEMPLATE_ID ||
-            templateId == SkipDecoder.TEMPLATE_ID || templateId == AppendWideDecoder.TEMPLATE_ID ||
+            templateId == SkipDecoder.TEMPLATE_ID || templateId >= AppendWideDecoder.TEMPLATE_ID ||
             templateId >= CreditDecoder.TEMPLATE_ID && templateId <= OpenProducerDecoder.TEMPLATE_ID;
         if (templateId >= FIRST_ANSWER && !isLaterRequest)
         {

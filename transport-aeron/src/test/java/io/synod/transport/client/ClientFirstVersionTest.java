@@ -78,7 +78,8 @@ class ClientFirstVersionTest
     /** What an earlier version does not say is empty, or 0. */
     private static String asOf(final int version, final String today)
     {
-        final String narrow = today.replaceFirst("wideWindow=[0-9]+", "wideWindow=0");
+        final String narrow = today.replaceFirst("wideWindow=[0-9]+", "wideWindow=0")
+            .replace("knowsFilters=true", "knowsFilters=false");
         if (version == 5)
         {
             return narrow;

@@ -40,6 +40,8 @@ final class ClientLoopback
                 case "sendAppendWide" -> !inbox.onAppendWide(ClientFrames.CONNECTION, (long)said[0], (long)said[2],
                     CommandList.count((DirectBuffer)said[3], (int)said[4], (int)said[5])) ||
                     append(inbox, (long)said[0], (long)said[1], (DirectBuffer)said[3], (int)said[4], (int)said[5]);
+                case "sendAppendTagged" -> inbox.onAppendTagged(ClientFrames.CONNECTION,
+                    (long)said[0], (long)said[1], (DirectBuffer)said[4], (int)said[5], (int)said[6]);
                 default -> Calls.pass(method, Inboxes.class, inbox, ClientFrames.CONNECTION, said);
             }),
             Calls.to(ReplyOutbox.class, answers),

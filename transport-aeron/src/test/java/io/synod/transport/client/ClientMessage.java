@@ -16,6 +16,7 @@ import io.synod.protocol.Proposal;
 import io.synod.session.ProducerClaim;
 import io.synod.session.ProducerState;
 import io.synod.session.RecentSequences;
+import io.synod.support.SubjectFilter;
 import io.synod.transport.MachineStep;
 
 /** One of each message between a client and member 2; some in more than one shape. Golden files bear these names. */
@@ -30,6 +31,8 @@ enum ClientMessage
     APPEND_BATCH,
     APPEND_ATOMIC,
     APPEND_WIDE,
+    APPEND_TAGGED,
+    SUBSCRIBE_FILTERED,
     OPEN_PRODUCER,
     CLOSE_SESSION,
     ASK_ANSWERS,
@@ -98,7 +101,9 @@ enum ClientMessage
     private static final byte[] BATCH =
     {
         0, 5, 0, 0, 0, 'h', 'e', 'l', 'l', 'o', 0, 0, 0, 0, 3, 0, 0, 0, 'y', 'o', 'u'
-    };
+    };    /** "hi" with the subject "ab", unless that has a command after 7. */
+    private static final byte[] TAGGED = {14, 0, 0, 0, 'h', 'i', 'a', 'b', 7, 0, 0, 0, 0, 0, 0, 0, 1, 2};
+
     private static final byte[] BYTES = { 0, 0, 'h', 'e', 'l', 'l', 'o' };
 
     boolean send(final Outboxes to)
@@ -169,6 +174,9 @@ enum ClientMessage
         {
             case APPEND_ATOMIC -> to.requests().sendAppendAtomic(SESSION, 44, new UnsafeBuffer(BATCH), 1, 20);
             case APPEND_WIDE -> to.requests().sendAppendWide(SESSION, 44, 3, new UnsafeBuffer(BATCH), 1, 20);
+            case APPEND_TAGGED -> to.requests().sendAppendTagged(SESSION, 44, 0, true, new UnsafeBuffer(TAGGED), 0, 18);
+            case SUBSCRIBE_FILTERED ->
+                to.requests().sendSubscribeFiltered(3, 1001, SubjectFilter.of("a.1", "b.*").from(1002));
             case OPEN_PRODUCER -> to.requests().sendOpenProducer(
                 NONCE, new ProducerClaim("billing", ProducerClaim.Mode.RESUME, 3, -77, 40, 1L << 49));
             case PRODUCER_OPENED -> to.answers().sendProducerOpened(NONCE, SESSION, 3, producer());

@@ -125,7 +125,7 @@ class ClientRefusalTest
             withShort(FrameError.UNKNOWN_TEMPLATE, "template 0", ClientMessage.APPEND, 2, 0),
             withShort(FrameError.UNKNOWN_TEMPLATE, "a later request", ClientMessage.APPEND, 2, 61),
             withShort(FrameError.UNKNOWN_TEMPLATE, "an unassigned answer", ClientMessage.EXPECTED, 2, 26),
-            withShort(FrameError.UNKNOWN_TEMPLATE, "a later word on subscriptions", ClientMessage.COMMANDS, 2, 60),
+            withShort(FrameError.UNKNOWN_TEMPLATE, "a later word on subscriptions", ClientMessage.COMMANDS, 2, 62),
             withShort(FrameError.UNKNOWN_TEMPLATE, "a template beyond all", ClientMessage.COMMANDS, 2, 0xFFFF),
             withShort(FrameError.BODY_LENGTH, "no room for the body's length", ClientMessage.APPEND, 0, append.length),
             withInt(FrameError.BODY_LENGTH, "a command past the frame's end", ClientMessage.APPEND, 56, 6),

@@ -7,6 +7,7 @@ import org.agrona.DirectBuffer;
 
 import io.synod.session.ProducerClaim;
 import io.synod.session.ProducerState;
+import io.synod.support.SubjectFilter;
 
 /** Counts calls and checks, without the codec's rules, that whatever arrives is in the range its users rely on. */
 final class RangeInboxes implements Inboxes
@@ -123,6 +124,31 @@ final class RangeInboxes implements Inboxes
         isId(oldestRequestId);
         that(count > 0);
         return true;
+    }
+
+    @Override
+    public boolean onAppendTagged(
+        final long connectionId,
+        final long sessionId,
+        final long requestId,
+        final DirectBuffer list,
+        final int offset,
+        final int length)
+    {
+        from(connectionId);
+        isId(sessionId);
+        isId(requestId);
+        isPiece(list, offset, length);
+        that(list.getInt(offset) >= 10 + (list.getByte(offset + 3 + list.getInt(offset)) & 0xff));
+        return true;
+    }
+
+    @Override
+    public void onSubscribeFiltered(
+        final long connectionId, final long subscriptionId, final long fromSequence, final SubjectFilter filter)
+    {
+        onSubscribe(connectionId, subscriptionId, fromSequence);
+        isId(filter.fromSequence());
     }
 
     @Override
@@ -316,7 +342,8 @@ final class RangeInboxes implements Inboxes
             isId(runs.firstRequestId(i) + runs.requests(i) - 1);
             isId(runs.firstSequence(i) + runs.requests(i) - 1);
             that(i == 0 || runs.firstRequestId(i) == runs.firstRequestId(i - 1) + runs.requests(i - 1));
-            that(i == 0 || runs.firstSequence(i) >= runs.firstSequence(i - 1) + runs.requests(i - 1));
+            that(i == 0 || runs.firstSequence(i - 1) >> 61 == 1 ||
+                runs.firstSequence(i) >= runs.firstSequence(i - 1) + runs.requests(i - 1));
         }
     }
 

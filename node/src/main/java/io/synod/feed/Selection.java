@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.feed;
+
+import io.synod.support.SubjectFilter;
+
+/**
+ * What a member sends to one subscription.
+ *
+ * @param filter        null for all commands.
+ * @param readsSubjects false for a client before 1.1.0, which gets the commands without their subjects.
+ */
+public record Selection(SubjectFilter filter, boolean readsSubjects)
+{
+    public static final Selection ALL = new Selection(null, true);
+}

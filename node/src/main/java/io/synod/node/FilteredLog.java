@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.node;
+
+import java.time.Duration;
+import java.util.Objects;
+
+import io.synod.CommandHandler;
+import io.synod.FromPosition;
+import io.synod.LogPosition;
+import io.synod.OrderedLog;
+import io.synod.Subscription;
+import io.synod.SynodException;
+import io.synod.client.futures.LogFutures;
+import io.synod.client.logs.LogAccess;
+import io.synod.failure.Reason;
+import io.synod.support.SubjectFilter;
+
+/** Implements {@link OrderedLog#filter}. All other ways to read are built on the subscriptions here. */
+final class FilteredLog extends FutureLog
+{
+    private final FutureLog log;
+    private final SubjectFilter filter;
+
+    FilteredLog(final FutureLog log, final SubjectFilter filter)
+    {
+        this.log = log;
+        this.filter = filter;
+    }
+
+    @Override
+    public Subscription subscribe(final long fromSequence, final CommandHandler handler)
+    {
+        return log.subscribe(fromSequence, filter, Objects.requireNonNull(handler, "handler must not be null"));
+    }
+
+    @Override
+    public Subscription subscribe(final String name, final long fromSequence, final CommandHandler handler)
+    {
+        return access().subscribe(this, name, fromSequence, filter, handler);
+    }
+
+    /** The check of the position needs the command before it, whatever its subject. */
+    @SuppressWarnings("deprecation") // Start.position leads here.
+    @Override
+    public Subscription subscribe(final LogPosition position, final CommandHandler handler)
+    {
+        return new FromPosition(new FilteredLog(log, filter.from(position.nextSequence())), position, handler);
+    }
+
+    @Override
+    public OrderedLog filter(final String... patterns)
+    {
+        throw new SynodException(Reason.MISUSE, "this view has a filter already: pass all patterns in one call");
+    }
+
+    @Override
+    LogAccess access()
+    {
+        return log.access();
+    }
+
+    @Override
+    LogFutures futures()
+    {
+        return log.futures();
+    }
+
+    @Override
+    public int logId()
+    {
+        return log.logId();
+    }
+
+    @Override
+    public String logName()
+    {
+        return log.logName();
+    }
+
+    @Override
+    public boolean awaitLeader(final Duration timeout) throws InterruptedException
+    {
+        return log.awaitLeader(timeout);
+    }
+
+    @Override
+    public void close()
+    {
+        // The log has other users.
+    }
+
+    @Override
+    public String toString()
+    {
+        return log.toString();
+    }
+}

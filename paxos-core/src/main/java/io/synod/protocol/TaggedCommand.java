@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.protocol;
+
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+
+import io.synod.annotation.Internal;
+
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+
+/**
+ * The layout of a command with a subject or a condition, in a request. Methods take the index of its end.
+ *
+ * <pre>
+ *   command ... | subject ... | sequence(8), little-endian | condition(1) | subjectLength(1)
+ * </pre>
+ */
+@Internal
+public final class TaggedCommand
+{
+    public static final int TRAILER_LENGTH = 10;
+
+    public static final int ALWAYS = 0;
+    public static final int UNLESS_SUBJECT_AFTER = 1;
+    public static final int UNLESS_ANY_AFTER = 2;
+
+    private TaggedCommand()
+    {
+    }
+
+    /** Writes the trailer after the subject, and returns the end. */
+    public static int putTrailer(
+        final MutableDirectBuffer buffer,
+        final int index,
+        final int subjectLength,
+        final int condition,
+        final long sequence)
+    {
+        buffer.putLong(index, sequence, LITTLE_ENDIAN);
+        buffer.putByte(index + Long.BYTES, (byte)condition);
+        buffer.putByte(index + Long.BYTES + 1, (byte)subjectLength);
+        return index + TRAILER_LENGTH;
+    }
+
+    public static int subjectLength(final DirectBuffer buffer, final int end)
+    {
+        return buffer.getByte(end - 1) & 0xff;
+    }
+
+    /** The length of all that follows the command. */
+    public static int tagLength(final DirectBuffer buffer, final int end)
+    {
+        return subjectLength(buffer, end) + TRAILER_LENGTH;
+    }
+
+    public static int condition(final DirectBuffer buffer, final int end)
+    {
+        return buffer.getByte(end - 2) & 0xff;
+    }
+
+    public static long sequence(final DirectBuffer buffer, final int end)
+    {
+        return buffer.getLong(end - TRAILER_LENGTH, LITTLE_ENDIAN);
+    }
+
+    /** Checks everything except the text of the subject. */
+    public static boolean isWellFormed(final DirectBuffer buffer, final int end, final int length)
+    {
+        return length >= TRAILER_LENGTH && length >= tagLength(buffer, end) && sequence(buffer, end) >= 0 &&
+            condition(buffer, end) <= UNLESS_ANY_AFTER &&
+            (condition(buffer, end) != UNLESS_SUBJECT_AFTER || subjectLength(buffer, end) > 0);
+    }
+}
