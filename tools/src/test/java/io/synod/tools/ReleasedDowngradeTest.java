@@ -39,7 +39,7 @@ final class ReleasedDowngradeTest
     void aDowngradeAndTheNextUpgradeKeepEveryCommand(final String release) throws IOException, InterruptedException
     {
         assumeTrue(Boolean.getBoolean("synod.long"), "builds two releases: only with -Dsynod.long=true");
-        final String jar = build(release);
+        final String jar = build(release, directory);
         try (Processes processes = new Processes(directory))
         {
             IntStream.range(0, MEMBERS).forEach(id -> members[id] = processes.start("member" + id, null, node(id)));
@@ -64,7 +64,7 @@ final class ReleasedDowngradeTest
     }
 
     /** The soak test and {@code .ci/older} use the same builds. */
-    private String build(final String release) throws IOException, InterruptedException
+    static String build(final String release, final Path directory) throws IOException, InterruptedException
     {
         final Path home = Path.of("soak/target/releases", release).toAbsolutePath();
         final Path log = directory.resolve("build");

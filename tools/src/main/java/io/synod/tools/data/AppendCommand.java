@@ -1,21 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.data;
 
+import java.io.ByteArrayInputStream;
 import java.io.FileInputStream;
 import java.io.FileNotFoundException;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import io.synod.Appender;
+import io.synod.client.aeron.RemoteClient;
 import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
 import io.synod.protocol.ConfigException;
+import io.synod.support.AppendPart;
+import io.synod.support.SubjectText;
 import io.synod.tools.cli.ClientCommand;
 import io.synod.tools.cli.LineFeed;
 import io.synod.tools.cli.LogChoice;
@@ -61,6 +70,24 @@ public final class AppendCommand extends ClientCommand
     private boolean isQuiet;
 
     @Option(
+        names = "--subject",
+        paramLabel = "SUBJECT",
+        description = "Gives each command this subject, such as stock.17.")
+    private String subject;
+
+    @Option(
+        names = "--unless-subject-after",
+        paramLabel = "N",
+        description = "Appends only if no command with --subject has a sequence above N. The input must be one line.")
+    private Long unlessSubjectAfter;
+
+    @Option(
+        names = "--unless-any-after",
+        paramLabel = "N",
+        description = "Appends only if no command at all has a sequence above N. The input must be one line.")
+    private Long unlessAnyAfter;
+
+    @Option(
         names = "--timeout",
         paramLabel = "TIME",
         converter = TimeOption.Seconds.class,
@@ -72,8 +99,9 @@ public final class AppendCommand extends ClientCommand
     public Integer call() throws InterruptedException
     {
         final Pacer pacer = new Pacer(rate == null ? 0 : Pacer.rateOf(rate));
+        final AppendRun.Offer offer = offer();
         final ClientConfig config = config();
-        final LineFeed lines = LineFeed.of(open());
+        final LineFeed lines = LineFeed.of(unlessSubjectAfter == null && unlessAnyAfter == null ? open() : oneLine());
         final PrintWriter err = commandLine().getErr();
         try (StopSignal stop = new StopSignal();
             LinePrinter printer = new LinePrinter(StandardOutput.buffered(out()), stop::isRequested);
@@ -82,8 +110,52 @@ public final class AppendCommand extends ClientCommand
             final Appender appender = log.of(client, config, timeoutNs).newAppender();
             final AppendRun run = new AppendRun(appender, lines, pacer, isQuiet ? null : printer, err,
                 timeoutNs, stop::isRequested, () -> TimeoutDiagnosis.probe(config));
-            final int exitCode = run.run();
+            final int exitCode = run.run(offer);
             return lines.problem() == null ? exitCode : printError(lines.problem().getMessage());
+        }
+    }
+
+    private AppendRun.Offer offer()
+    {
+        if (unlessSubjectAfter != null && (subject == null || unlessAnyAfter != null))
+        {
+            throw mistake("--unless-subject-after needs --subject, and excludes --unless-any-after");
+        }
+        try
+        {
+            Optional.ofNullable(subject).ifPresent(SubjectText::bytesOf);
+            Stream.of(unlessSubjectAfter, unlessAnyAfter).filter(Objects::nonNull).forEach(AppendPart::checkSequence);
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            throw mistake(ex.getMessage());
+        }
+        if (unlessSubjectAfter != null)
+        {
+            return (to, line) -> to.offerUnlessSubjectAfter(unlessSubjectAfter, subject, line, 0, line.capacity());
+        }
+        if (unlessAnyAfter != null)
+        {
+            return (to, line) -> to.offerUnlessAnyAfter(unlessAnyAfter, subject, line, 0, line.capacity());
+        }
+        return subject == null ? AppendRun.PLAIN : (to, line) -> to.offer(subject, line, 0, line.capacity());
+    }
+
+    /** A second line would always lose to the first, so it is rejected before anything is appended. */
+    private InputStream oneLine()
+    {
+        try (InputStream in = open())
+        {
+            final byte[] input = in.readNBytes(RemoteClient.MAX_BYTES + 1);
+            if (IntStream.range(0, input.length - 1).anyMatch(i -> input[i] == '\n'))
+            {
+                throw mistake("a condition applies to one command, but the input has several lines");
+            }
+            return new ByteArrayInputStream(input);
+        }
+        catch (final IOException ex)
+        {
+            throw new ConfigException("the input cannot be read: " + ex.getMessage());
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -34,6 +35,15 @@ final class AppendRun implements AckHandler
     {
     }
 
+    /** Offers a line, as {@link Appender#offer} does. */
+    @FunctionalInterface
+    interface Offer
+    {
+        long to(Appender appender, DirectBuffer line);
+    }
+
+    static final Offer PLAIN = (appender, line) -> appender.offer(line, 0, line.capacity());
+
     private final Appender appender;
     private final LineFeed lines;
     private final Pacer pacer;
@@ -47,6 +57,7 @@ final class AppendRun implements AckHandler
     private final UnsafeBuffer buffer = new UnsafeBuffer(0, 0);
     private final IdleStrategy idle = new BackoffIdleStrategy(10, 10, 1_000, MAX_PARK_NS);
     private byte[] next;
+    private Offer offer;
     private long lineNumber;
     private long nowNs;
     private long progressNs;
@@ -86,6 +97,12 @@ final class AppendRun implements AckHandler
 
     int run()
     {
+        return run(PLAIN);
+    }
+
+    int run(final Offer how)
+    {
+        offer = how;
         nowNs = System.nanoTime();
         progressNs = nowNs;
         long startNs = nowNs;
@@ -149,7 +166,7 @@ final class AppendRun implements AckHandler
             return false;
         }
         buffer.wrap(next);
-        final long requestId = appender.offer(buffer, 0, next.length);
+        final long requestId = offer.to(appender, buffer);
         if (requestId == Appender.TOO_LONG)
         {
             refuse();
@@ -194,10 +211,20 @@ final class AppendRun implements AckHandler
     @Override
     public void onRefused(final long requestId, final long reason)
     {
+        onRefused(Appender.describe(reason));
+    }
+
+    @Override
+    public void onConflict(final long requestId, final long sequence)
+    {
+        onRefused("command " + sequence + " violates the condition");
+    }
+
+    private void onRefused(final String reason)
+    {
         refused++;
         progressNs = nowNs;
-        err.println("synod append: line " + waiting.remove().lineNumber() + " is refused: " +
-            Appender.describe(reason));
+        err.println("synod append: line " + waiting.remove().lineNumber() + " is refused: " + reason);
         print("refused");
         printRefused();
     }

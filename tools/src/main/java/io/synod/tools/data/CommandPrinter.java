@@ -65,7 +65,9 @@ interface CommandPrinter extends CommandHandler
         return (sequence, timeNs, sessionId, buffer, offset, length) ->
         {
             final Shown shown = view.of(buffer, offset, length);
-            out.println(sequence + "  " + Instant.ofEpochSecond(0, timeNs) + "  " + shown.label() +
+            final byte[] subject = subjectOf(buffer);
+            out.println(sequence + "  " + Instant.ofEpochSecond(0, timeNs) + "  " +
+                (subject.length == 0 ? "" : "[subject " + CommandText.escaped(subject) + "] ") + shown.label() +
                 CommandText.escaped(shown.bytes));
         };
     }
@@ -81,6 +83,10 @@ interface CommandPrinter extends CommandHandler
             json.writeNumberField("sequence", sequence);
             json.writeNumberField("timeNs", timeNs);
             json.writeNumberField("session", sessionId);
+            if (subjectOf(buffer).length > 0)
+            {
+                json.writeStringField("subject", CommandText.textOf(subjectOf(buffer)));
+            }
             if (shown.transaction != null)
             {
                 json.writeStringField("transaction", shown.transaction);
@@ -98,5 +104,11 @@ interface CommandPrinter extends CommandHandler
                 json.writeStringField("text", text);
             }
         });
+    }
+
+    private static byte[] subjectOf(final DirectBuffer buffer)
+    {
+        final DirectBuffer subject = CommandHandler.subjectOf(buffer);
+        return CommandText.bytes(subject, 0, subject.capacity());
     }
 }

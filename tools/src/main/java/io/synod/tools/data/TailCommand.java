@@ -20,6 +20,7 @@ import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin;
 import io.synod.node.SynodClient;
 import io.synod.protocol.SubscriptionDescriptor;
+import io.synod.support.SubjectFilter;
 import io.synod.tools.cli.ClientCommand;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.LogChoice;
@@ -35,7 +36,7 @@ import io.synod.topics.format.TopicLogs;
 @Command(
     name = "tail",
     description = {
-        "Prints commands in log order, with sequence number, time and text.",
+        "Prints commands in log order, with sequence number, time, subject if any, and text.",
         "Without --follow, stops at the last command that was decided when it started. Unprintable bytes are shown " +
             "as \\xNN, and a backslash is doubled."
     },
@@ -83,6 +84,13 @@ public final class TailCommand extends ClientCommand
     @Option(names = "--follow", description = "Keeps printing new commands until you press Ctrl-C.")
     private boolean isFollowing;
 
+    @Option(
+        names = "--subject",
+        paramLabel = "PATTERN",
+        description = "Prints only the commands with this subject, or with a prefix such as 'stock.*'. " +
+            "May be repeated.")
+    private String[] patterns;
+
     @Option(names = "--limit", paramLabel = "N", description = "Prints at most N commands.")
     private long limit = Long.MAX_VALUE;
 
@@ -110,6 +118,14 @@ public final class TailCommand extends ClientCommand
         {
             throw mistake("--name must have 1 to " + SubscriptionDescriptor.MAX_NAME_LENGTH +
                 " printable ASCII characters and no spaces");
+        }
+        try
+        {
+            Optional.ofNullable(patterns).ifPresent(SubjectFilter::of);
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            throw mistake("--subject: " + ex.getMessage());
         }
         final ClientConfig config = config();
         try (StopSignal stop = new StopSignal())
@@ -174,7 +190,8 @@ public final class TailCommand extends ClientCommand
         final PrintWriter out = StandardOutput.buffered(out());
         try (SynodClient client = SynodClient.connect(config))
         {
-            final OrderedLog opened = log.of(client, config, timeoutNs);
+            final OrderedLog all = log.of(client, config, timeoutNs);
+            final OrderedLog opened = patterns == null ? all : all.filter(patterns);
             final Optional<LogInfo> partition =
                 log.find(client, config, timeoutNs).filter(info -> TopicLogs.partitionsOf(info) > 0);
             final CommandPrinter.View view =
