@@ -20,7 +20,8 @@ import io.synod.protocol.ConfigException;
         LoadCommands.LeaderKills.class, LoadCommands.Follower.class, PausesCommand.class, SubscribersCommand.class,
         CatchUpCommand.class, EnduranceCommand.class, AnswersCommand.class, WatchesCommand.class, KeysCommand.class,
         NetworkCommand.class, ZooKeeperCommand.class, ManyNodesCommand.class, CompareCommand.class,
-        ListenerCommand.class, LogsCommand.class, LoadCommands.Topic.class, TransactionsCommand.class,
+        ListenerCommand.class, FilterCommand.class, LogsCommand.class,
+        LoadCommands.Topic.class, TransactionsCommand.class,
         KafkaCommand.class, KafkaTransactionsCommand.class, CompactionCommand.class, ServicesCommand.class,
         LargeStateCommand.class, CostCommand.class, TablesCommand.class, JmhCommand.class },
     description = "Benchmarks whole clusters, with a separate process for each member and client. Runs alternate " +

@@ -25,7 +25,8 @@ final class BenchOptions extends ClusterOptions
     private static final int ROUNDS = 10;
     private static final int ROUNDS_OF_NEW_CLUSTERS = 3;
     private static final Set<String> SYNOD_BASED = Set.of(
-        "synod", "embedded", "store", "topic", "numbered-topic", "gateway", "zookeeper-gateway", "kafka-gateway");
+        "synod", "embedded", "conditional", "store", "topic", "numbered-topic", "gateway", "zookeeper-gateway",
+        "kafka-gateway");
 
     @Option(
         names = "--against", split = ",", paramLabel = "NAME",

@@ -26,7 +26,7 @@ import io.synod.node.SynodNode;
  * Runs Synod's members and clients for a benchmark. The option {@code keys} and those that begin with {@code
  * transport.} apply to members and clients. All others apply only to members.
  */
-public final class SynodContender implements Contender
+public class SynodContender implements Contender
 {
     /** The name of the option that sets the size of each member's state machine, in MiB. */
     public static final String STATE = "bench.state";

@@ -12,6 +12,7 @@ import io.synod.AckHandler;
 import io.synod.Acknowledged;
 import io.synod.Appender;
 import io.synod.bench.system.Client;
+import io.synod.bench.system.SubjectTurns;
 import io.synod.node.SynodClient;
 
 /** A benchmark client that appends commands to Synod through one connection and one {@link Appender}. */
@@ -21,6 +22,8 @@ final class SynodLoadClient implements Client, AckHandler
 
     private final SynodClient client;
     private final Appender appender;
+    /** Null for plain commands. */
+    private final SubjectTurns turns;
     private long firstRequestId;
     private Acks acks = number ->
     {
@@ -29,7 +32,13 @@ final class SynodLoadClient implements Client, AckHandler
 
     SynodLoadClient(final SynodClient client)
     {
+        this(client, null);
+    }
+
+    SynodLoadClient(final SynodClient client, final SubjectTurns turns)
+    {
         this.client = client;
+        this.turns = turns;
         appender = client.newAppender();
         final IdleStrategy idle = new YieldingIdleStrategy();
         final long deadlineNs = System.nanoTime() + CONNECT_NS;
@@ -48,7 +57,8 @@ final class SynodLoadClient implements Client, AckHandler
     @Override
     public boolean offer(final long number, final DirectBuffer command, final int length)
     {
-        final long requestId = appender.offer(command, 0, length);
+        final long requestId = turns == null ? appender.offer(command, 0, length) :
+            appender.offerUnlessSubjectAfter(turns.expectedOf(number), turns.subjectOf(number), command, 0, length);
         if (requestId < 0)
         {
             return false;
@@ -70,7 +80,17 @@ final class SynodLoadClient implements Client, AckHandler
     @Override
     public void onAck(final long requestId, final long sequence, final Acknowledged durability)
     {
+        if (turns != null)
+        {
+            turns.onAck(requestId - firstRequestId, sequence);
+        }
         acks.onAck(requestId - firstRequestId);
+    }
+
+    @Override
+    public void onRefused(final long requestId, final long reason)
+    {
+        throw new IllegalStateException("a command was refused: " + Appender.describe(reason));
     }
 
     @Override

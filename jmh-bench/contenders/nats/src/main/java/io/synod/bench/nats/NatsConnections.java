@@ -28,11 +28,12 @@ final class NatsConnections
         return retry(() -> Nats.connect("nats://" + setup.address(0, 0)));
     }
 
-    /** Creates a file stream whose only subject is its name. */
-    static void addStream(final Connection connection, final String name, final int replicas) throws Exception
+    /** Creates a file stream. */
+    static void addStream(final Connection connection, final String name, final String subjects, final int replicas)
+        throws Exception
     {
-        retry(() -> connection.jetStreamManagement().addStream(StreamConfiguration.builder().name(name).subjects(name)
-            .storageType(StorageType.File).replicas(replicas).build()));
+        retry(() -> connection.jetStreamManagement().addStream(StreamConfiguration.builder().name(name)
+            .subjects(subjects).storageType(StorageType.File).replicas(replicas).build()));
     }
 
     /** Retries a request, because the servers reject requests until they have elected a leader. */

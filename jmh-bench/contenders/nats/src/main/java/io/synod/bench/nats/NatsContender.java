@@ -16,6 +16,7 @@ import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.Contender;
 import io.synod.bench.system.Member;
 import io.synod.bench.system.ServerProgram;
+import io.synod.bench.system.SubjectTurns;
 import io.synod.bench.system.Subscribers;
 import io.synod.testkit.JavaProcess;
 
@@ -43,6 +44,11 @@ public final class NatsContender implements Contender
     @Override
     public String settings(final ClusterSetup setup)
     {
+        if (setup.options().containsKey(SubjectTurns.OPTION))
+        {
+            return version(setup) + "; one file stream, " + (setup.isForced() ? "sync_interval: always" :
+                "fsync every 2 minutes (its default)") + "; publishAsync with the expected last subject sequence";
+        }
         if (setup.options().containsKey(BROADCAST))
         {
             return version(setup) + "; one file stream, fsync every 2 minutes (its default); publishAsync, and an " +
@@ -79,7 +85,8 @@ public final class NatsContender implements Contender
     @Override
     public Client connect(final ClusterSetup setup) throws Exception
     {
-        return setup.options().containsKey(BROADCAST) ? new NatsWriter(setup) : new NatsLoad(setup).ready();
+        return setup.options().containsKey(BROADCAST) || setup.options().containsKey(SubjectTurns.OPTION) ?
+            new NatsWriter(setup) : new NatsLoad(setup).ready();
     }
 
     @Override

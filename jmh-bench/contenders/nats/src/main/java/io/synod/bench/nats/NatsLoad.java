@@ -44,7 +44,7 @@ final class NatsLoad extends TopicLoad
         Arrays.setAll(subjects, partition -> NAME + partition);
         for (final String subject : subjects)
         {
-            NatsConnections.addStream(connection, subject, setup.members());
+            NatsConnections.addStream(connection, subject, subject, setup.members());
             // The long ackWait prevents redeliveries. The benchmark counts a record as acknowledged when it is
             // consumed, so a redelivery would look like a duplicate acknowledgement.
             final ConsumerConfiguration consumer = ConsumerConfiguration.builder().durable(NAME)

@@ -3,13 +3,15 @@ package io.synod.bench.nats;
 
 import io.nats.client.Connection;
 import io.nats.client.JetStream;
+import io.nats.client.PublishOptions;
 import org.agrona.DirectBuffer;
 
 import io.synod.bench.system.AsyncClient;
 import io.synod.bench.system.Client;
 import io.synod.bench.system.ClusterSetup;
+import io.synod.bench.system.SubjectTurns;
 
-/** Appends the commands of a broadcast to one replicated stream. */
+/** Appends to one replicated stream: a broadcast, or commands with an expected sequence for their subject. */
 final class NatsWriter extends AsyncClient
 {
     static final String STREAM = "broadcast";
@@ -19,13 +21,16 @@ final class NatsWriter extends AsyncClient
 
     private final Connection connection;
     private final JetStream streams;
+    /** Null for a broadcast. */
+    private final SubjectTurns turns;
 
     NatsWriter(final ClusterSetup setup) throws Exception
     {
         super(MAX_IN_FLIGHT);
         connection = NatsConnections.open(setup);
         streams = connection.jetStream();
-        NatsConnections.addStream(connection, STREAM, setup.members());
+        turns = setup.options().containsKey(SubjectTurns.OPTION) ? new SubjectTurns(setup, STREAM + ".") : null;
+        NatsConnections.addStream(connection, STREAM, turns == null ? STREAM : STREAM + ".>", setup.members());
     }
 
     @Override
@@ -35,7 +40,11 @@ final class NatsWriter extends AsyncClient
         {
             return false;
         }
-        follow(number, streams.publishAsync(STREAM, Client.copyOf(command, length)));
+        final byte[] bytes = Client.copyOf(command, length);
+        follow(number, turns == null ? streams.publishAsync(STREAM, bytes) : streams
+            .publishAsync(turns.subjectOf(number), bytes,
+                PublishOptions.builder().expectedLastSubjectSequence(turns.expectedOf(number)).build())
+            .thenAccept(ack -> turns.onAck(number, ack.getSeqno())));
         return true;
     }
 
