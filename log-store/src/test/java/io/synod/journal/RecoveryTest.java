@@ -347,7 +347,7 @@ final class RecoveryTest
         openWith(1).close();
         storage.flip(name, 8, 8);
         storage.flip(name, 16, 1);
-        final int newest = Mark.NAME.equals(name) ? 5 : Identity.NAME.equals(name) ? 1 : 2;
+        final int newest = Mark.NAME.equals(name) ? 6 : Identity.NAME.equals(name) ? 1 : 2;
 
         assertMessage(assertThrows(StorageFault.class, this::reopen),
             name + ": has format version 9", "reads only up to " + newest, "newer");
@@ -361,7 +361,7 @@ final class RecoveryTest
         storage.flip(Mark.NAME, 512 + 16, 1);
 
         assertMessage(assertThrows(StorageFault.class, this::reopen), "mark: has format version 9", "reads only up " +
-            "to 5");
+            "to 6");
     }
 
     @Test

@@ -113,7 +113,7 @@ final class BatchDescriptorTest
     void refusesKindsThatNoSlotCanHold()
     {
         assertFalse(BatchDescriptor.isWellFormed(Entries.noOp(1, BALLOT).kind(EntryKind.FAULTY)));
-        assertFalse(BatchDescriptor.isWellFormed(Entries.noOp(1, BALLOT).kind((byte)(EntryKind.VERSION + 1))));
+        assertFalse(BatchDescriptor.isWellFormed(Entries.noOp(1, BALLOT).kind((byte)(EntryKind.REJECTION + 1))));
         assertFalse(BatchDescriptor.isWellFormed(Entries.noOp(1, BALLOT).kind((byte)-1)));
     }
 

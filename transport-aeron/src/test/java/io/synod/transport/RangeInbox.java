@@ -92,7 +92,7 @@ final class RangeInbox implements Inbox
         that(entry.originBallot() <= entry.ballot());
         that(entry.firstSequence() >= 1 && entry.firstSequence() <= GREATEST);
         that(entry.timeNs() >= 0 && entry.epoch() >= 1 && entry.commandCount() >= 0);
-        that(entry.kind() >= EntryKind.BATCH && entry.kind() <= EntryKind.VERSION);
+        that(entry.kind() >= EntryKind.BATCH && entry.kind() <= EntryKind.REJECTION);
         that(entry.offset() >= 0 && entry.length() >= 0);
         that(entry.offset() + entry.length() <= entry.buffer().capacity());
         that(checksums[from].matches(entry) && BatchDescriptor.isWellFormed(entry));
@@ -125,7 +125,7 @@ final class RangeInbox implements Inbox
         {
             that(part.slot(i) >= part.fromSlot() && part.slot(i) < part.slotLimit());
             that(i == 0 || part.slot(i) > part.slot(i - 1));
-            that(part.kind(i) >= EntryKind.FAULTY && part.kind(i) <= EntryKind.VERSION);
+            that(part.kind(i) >= EntryKind.FAULTY && part.kind(i) <= EntryKind.REJECTION);
             isBallotOrNone(part.ballot(i));
             isBallotOrNone(part.originBallot(i));
             if (part.kind(i) != EntryKind.FAULTY)

@@ -239,7 +239,8 @@ class RefusalTest
                 withHeader(Message.ours(7), OURS, EntryKind.BATCH)),
             promise(FrameError.BALLOT_ORDER, "accepted below its origin",
                 withHeader(Message.theirs(2), Message.theirs(3), EntryKind.BATCH)),
-            promise(FrameError.KIND, "a kind that is none", withHeader(OURS, OURS, (byte)(EntryKind.VERSION + 1))),
+            promise(FrameError.KIND, "a kind that is none",
+                withHeader(OURS, OURS, (byte)(EntryKind.REJECTION + 1))),
             bytes(FrameError.KIND, "a kind beyond a byte",
                 sealed(Message.PROMISE, KIND_OF_FIRST_HEADER_OFFSET, 0x101)));
     }

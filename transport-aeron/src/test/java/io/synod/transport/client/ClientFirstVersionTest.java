@@ -79,7 +79,7 @@ class ClientFirstVersionTest
     private static String asOf(final int version, final String today)
     {
         final String narrow = today.replaceFirst("wideWindow=[0-9]+", "wideWindow=0")
-            .replace("knowsFilters=true", "knowsFilters=false");
+            .replaceAll("(knowsFilters|takesSubjects)=true", "$1=false");
         if (version == 5)
         {
             return narrow;
