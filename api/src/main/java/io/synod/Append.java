@@ -91,16 +91,17 @@ public final class Append
      */
     public static Append all(final List<Append> appends)
     {
-        if (appends.isEmpty())
+        if (Objects.requireNonNull(appends, "appends must not be null").isEmpty())
         {
             throw new IllegalArgumentException("an atomic append needs at least one command");
         }
-        return new Append(appends.stream().flatMap(append -> append.parts.stream()).toList());
+        return new Append(appends.stream()
+            .flatMap(append -> Objects.requireNonNull(append, "an append must not be null").parts.stream()).toList());
     }
 
     /**
-     * Adds the condition that no command with the same subject has a greater sequence. For a group, that applies to
-     * each of its subjects.
+     * Returns a copy with the condition that no command with the same subject has a greater sequence. For a group, that
+     * applies to each of its subjects.
      *
      * @param sequence the position through which the caller has read the log, or 0 if it has read nothing. The
      *                 subject's own last sequence works too, but only while that is recent; see
@@ -113,7 +114,7 @@ public final class Append
     }
 
     /**
-     * Adds the condition that no command at all has a greater sequence.
+     * Returns a copy with the condition that no command at all has a greater sequence.
      *
      * @throws IllegalArgumentException if the sequence is negative, or there is a condition already.
      */

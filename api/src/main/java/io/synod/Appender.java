@@ -180,7 +180,8 @@ public interface Appender extends AutoCloseable
             case (int)CONDITION_TOO_OLD -> "nothing was appended, because the leader does not remember the subjects " +
                 "as far back as the condition's sequence: catch up, and use the position through which you have read";
             case (int)CONDITION_BEYOND_END -> "nothing was appended, because the condition's sequence is beyond the " +
-                "end of the log: it is from another log, or a restore has lost commands. Read the log again";
+                "end of the log: pass the last sequence that you have read, which is nextSequence() - 1. If you did, " +
+                "it is from another log, or a restore has lost commands: read the log again";
             case (int)UNSUPPORTED -> "nothing was appended, because subjects and conditions need release 1.1.0 on " +
                 "all members: upgrade or remove each member that is older, or whose release is not known yet";
             default -> "unknown code " + code;

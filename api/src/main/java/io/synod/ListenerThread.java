@@ -100,6 +100,11 @@ final class ListenerThread implements Listener, ListenerLoop.Task
         final int length)
     {
         isInHandler = true;
+        if (sequence - 1 > handledThrough.getPlain())
+        {
+            // A filter has dropped the commands in between.
+            publishHandled(sequence - 1);
+        }
         while (!attempts.isFailing() || isRetryDue())
         {
             try
@@ -315,6 +320,7 @@ final class ListenerThread implements Listener, ListenerLoop.Task
     @Override
     public boolean awaitCaughtUp(final Duration timeout) throws InterruptedException
     {
+        Objects.requireNonNull(timeout, "timeout must not be null");
         final long startNs = System.nanoTime();
         final CompletableFuture<Long> end = log.endSequence();
         try

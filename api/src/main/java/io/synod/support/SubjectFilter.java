@@ -32,6 +32,10 @@ public final class SubjectFilter
             final String pattern = Objects.requireNonNull(patterns[i], "a pattern must not be null");
             arePrefixes[i] = pattern.endsWith("*");
             final String name = arePrefixes[i] ? pattern.substring(0, pattern.length() - 1) : pattern;
+            if (name.contains("*"))
+            {
+                throw new IllegalArgumentException("a pattern may have '*' only once, at its end, as in 'stock.*'");
+            }
             names[i] = arePrefixes[i] && name.isEmpty() ? new byte[0] : SubjectText.bytesOf(name);
         }
         text = String.join("\n", patterns);

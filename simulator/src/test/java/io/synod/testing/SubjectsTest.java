@@ -232,6 +232,27 @@ class SubjectsTest
     }
 
     @Test
+    void aFilteredListenerHasPassedWhatItDoesNotGet() throws Exception
+    {
+        final Semaphore permits = new Semaphore(0);
+        final long first = publish(client, "dropped", "1");
+        final long second = publish(client, "passed", "2");
+        try (Listener listener = client.filter("passed")
+            .listen(Start.sequence(first), TEXT, each -> permits.acquireUninterruptibly()))
+        {
+            try
+            {
+                assertTrue(listener.awaitHandled(first, PATIENCE));
+                assertEquals(second, listener.nextSequence());
+            }
+            finally
+            {
+                permits.release();
+            }
+        }
+    }
+
+    @Test
     void anAppenderReportsConflictsInOrderAndOffersWithoutAllocation() throws Exception
     {
         final UnsafeBuffer command = new UnsafeBuffer(new byte[8]);

@@ -31,8 +31,9 @@ final class BenchOptions extends ClusterOptions
     @Option(
         names = "--against", split = ",", paramLabel = "NAME",
         description = "Systems to compare with, in alternating turns: aeron (a plain Aeron round trip, without " +
-            "consensus), floor (only datagrams and fsyncs; one command in flight) and store (Synod's key-value " +
-            "store). After ./mvnw -Pcontenders -DskipTests package, also aeron-cluster, zookeeper, etcd, jraft, " +
+            "consensus), floor (only datagrams and fsyncs; one command in flight), conditional (Synod with a " +
+            "subject and a condition on each command) and store (Synod's key-value store). " +
+            "After ./mvnw -Pcontenders -DskipTests package, also aeron-cluster, zookeeper, etcd, jraft, " +
             "gateway (Synod's etcd gateway) and zookeeper-gateway (Synod's ZooKeeper gateway), and for topics and " +
             "broadcasts kafka and nats. The embedded bus of bench compare has jgroups.")
     List<String> against = List.of();

@@ -110,6 +110,11 @@ public final class Request<T>
     {
         final int count = Objects.requireNonNull(append, "append must not be null").parts().size();
         final long length = TaggedCommands.lengthOf(append);
+        if (count == 1 && length > MAX_LENGTH)
+        {
+            return tooLong(Outcome.SEQUENCE, "a command of " + length + " bytes, with its subject, exceeds " +
+                "limits.maxCommandLength: split it");
+        }
         if (count > OrderedLog.MAX_ATOMIC_COMMANDS || length > MAX_LENGTH)
         {
             return tooLong(Outcome.SEQUENCE, "an append of " + count + " commands and " + length + " bytes exceeds " +
