@@ -8,6 +8,7 @@ import io.synod.FromPosition;
 import io.synod.LogPosition;
 import io.synod.OrderedLog;
 import io.synod.PositionException;
+import io.synod.Subscription;
 
 /** Validates a stored {@link LogPosition} as a subscription from it would, for readers that do not subscribe yet. */
 public final class PositionChecks
@@ -29,7 +30,7 @@ public final class PositionChecks
         throws InterruptedException
     {
         final long startNs = System.nanoTime();
-        try (FromPosition subscription = new FromPosition(log, position, IGNORE))
+        try (FromPosition subscription = open(log, position))
         {
             while (!subscription.isChecked() && System.nanoTime() - startNs < timeoutNs)
             {
@@ -37,6 +38,19 @@ public final class PositionChecks
             }
             return subscription.isChecked();
         }
+    }
+
+    /** A filtered view opens the subscription itself, to get the command before the position whatever its subject. */
+    @SuppressWarnings("deprecation")
+    private static FromPosition open(final OrderedLog log, final LogPosition position)
+    {
+        final Subscription own = log.subscribe(position, IGNORE);
+        if (own instanceof FromPosition checked)
+        {
+            return checked;
+        }
+        own.close();
+        return new FromPosition(log, position, IGNORE);
     }
 
     /** The failure of a position, for a reader that has found a command with this time before it by other means. */

@@ -63,7 +63,12 @@ public final class SubjectFilter
     /** Returns a filter that also passes every command before a sequence. */
     public SubjectFilter from(final long sequence)
     {
-        return new SubjectFilter(text.split("\n", -1), sequence);
+        return new SubjectFilter(patterns(), sequence);
+    }
+
+    public String[] patterns()
+    {
+        return text.split("\n", -1);
     }
 
     /** Reads the result of {@link #encode}. Returns null if it is invalid. */

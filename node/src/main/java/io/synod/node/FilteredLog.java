@@ -27,6 +27,11 @@ final class FilteredLog extends FutureLog
         this.filter = filter;
     }
 
+    String[] patterns()
+    {
+        return filter.patterns();
+    }
+
     @Override
     public Subscription subscribe(final long fromSequence, final CommandHandler handler)
     {

@@ -54,6 +54,18 @@ public abstract class FutureLog implements OrderedLog
         return log.access();
     }
 
+    /**
+     * Returns a log with the filter of {@code view}, if that has one. Only Synod's sinks use this.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag")
+    @Internal
+    public static OrderedLog filteredLike(final FutureLog view, final OrderedLog log)
+    {
+        return view instanceof FilteredLog filtered ? log.filter(filtered.patterns()) : log;
+    }
+
     LogFutures futures()
     {
         return access().futures();

@@ -61,12 +61,12 @@ final class LogSource<T> extends Source<Message<T>>
     @Override
     void reopen(final NamedLogs logs) throws InterruptedException
     {
-        if (!(log instanceof FutureLog) || log.logId() == 0)
+        if (!(log instanceof FutureLog old) || log.logId() == 0)
         {
             throw new SynodException(Reason.UNSUPPORTED, "after a restore, the sink cannot open a " +
                 log.getClass().getName() + " again: open the log again, and start a new sink");
         }
-        log = await(logs.logAsync(log.logName()));
+        log = FutureLog.filteredLike(old, await(logs.logAsync(log.logName())));
     }
 
     @Override

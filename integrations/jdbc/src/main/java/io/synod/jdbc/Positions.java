@@ -68,9 +68,11 @@ final class Positions
         final AtomicLong time = new AtomicLong(LogPosition.UNKNOWN_TIME);
         if (sequence > 1)
         {
-            try (Subscription previous =
-                log.subscribe(sequence - 1, (found, timeNs, sessionId, buffer, offset, length) -> time.set(timeNs)))
+            // A filter may hide the previous record.
+            try (Subscription previous = log.subscribe(sequence - 1, (found, timeNs, sessionId, buffer, at, length) ->
+                time.set(found == sequence - 1 ? timeNs : LogPosition.UNKNOWN_TIME)))
             {
+                previous.returnOnSkip();
                 previous.poll(1, TIMEOUT);
             }
             catch (final InterruptedException ex)

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.synod.Append;
 import io.synod.Codec;
 import io.synod.LogInfo;
 import io.synod.LogOptions;
@@ -85,6 +86,10 @@ class RestoredSinkTest
         final JdbcSink longer = ofLog("longer", client.log("longer"));
         final JdbcSink unopened = keep(
             JdbcSink.ofLog("unopened", client.log("unopened"), Codec.utf8()).start(dataSource, Ledger::writeMessages));
+        client.logs().create("filtered", LogOptions.defaults()).get();
+        appendHiddenAndShown();
+        final JdbcSink filtered = keep(JdbcSink.ofLog("filtered", client.log("filtered").filter("shown"), Codec.utf8())
+            .from(Start.sequence(2)).reopenFrom(client.logs()).start(dataSource, Ledger::writeMessages));
         final JdbcSink keptTopic = ofTopic("same");
         final JdbcSink shorterTopic = ofTopic("shorter");
         appendToAll();
@@ -108,6 +113,7 @@ class RestoredSinkTest
         awaitNewCluster();
         assertTrue(main.awaitWritten(append(client), Ledger.LONG));
         assertTrue(kept.awaitWritten(append(client.log("kept")), Ledger.LONG));
+        assertTrue(filtered.awaitWritten(appendHiddenAndShown(), Ledger.LONG));
         final long reused = append(client.log("longer"));
         assertThrows(SynodException.class, () -> longer.awaitWritten(reused, Ledger.LONG));
         appendToAll();
@@ -172,6 +178,12 @@ class RestoredSinkTest
     private long append(final OrderedLog log) throws Exception
     {
         return log.append(nextText(), Codec.utf8()).get();
+    }
+
+    private long appendHiddenAndShown() throws Exception
+    {
+        client.log("filtered").publish(Append.to("hidden", "hidden", Codec.utf8())).get();
+        return client.log("filtered").publish(Append.to("shown", nextText(), Codec.utf8())).get();
     }
 
     private void send(final String name, final int count) throws Exception
