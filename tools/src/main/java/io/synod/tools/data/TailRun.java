@@ -50,6 +50,13 @@ final class TailRun
      * duplicates that are skipped on a log that an {@code AtomicAppender} writes to.
      */
     private long printed;
+    private long throughSequence;
+
+    /** Ends a poll before a command. A poll's limit is not enough, because a filter skips sequences. */
+    private static final class PastTheEnd extends RuntimeException
+    {
+        private static final long serialVersionUID = 1;
+    }
 
     TailRun(
         final OrderedLog log, final CommandHandler printer, final PrintWriter out, final Consumer<String> complaints,
@@ -58,6 +65,10 @@ final class TailRun
         this.log = log;
         this.printer = (sequence, timeNs, sessionId, buffer, offset, length) ->
         {
+            if (sequence > throughSequence)
+            {
+                throw new PastTheEnd();
+            }
             printer.onCommand(sequence, timeNs, sessionId, buffer, offset, length);
             printed++;
         };
@@ -237,7 +248,7 @@ final class TailRun
     private int print(final Subscription subscription, final long limit, final long endSequence)
         throws InterruptedException
     {
-        final long throughSequence = isFollowing ? Long.MAX_VALUE : endSequence;
+        throughSequence = isFollowing ? Long.MAX_VALUE : endSequence;
         long nowNs = System.nanoTime();
         long servedNs = nowNs;
         boolean isSilenceReported = false;
@@ -249,7 +260,14 @@ final class TailRun
             servedNs += Math.max(0, nowNs - beforeNs - MAX_ITERATION_NS);
             final long next = subscription.nextSequence();
             final long rest = Math.min(limit - printed, throughSequence - next + 1);
-            poll(subscription, (int)Math.min(MAX_BATCH, rest), endSequence);
+            try
+            {
+                poll(subscription, (int)Math.min(MAX_BATCH, rest), endSequence);
+            }
+            catch (final PastTheEnd ex)
+            {
+                return Exit.OK;
+            }
             // Stop if the reader has closed the pipe, as head and less do.
             if (out.checkError())
             {

@@ -39,6 +39,8 @@ final class TailRunTest
         private long first = 1;
         /** The log is truncated when this command was read. */
         private long cutAfter;
+        /** As with a filter, only the multiples of this are delivered. */
+        private int stride = 1;
         private final Semaphore lookups = new Semaphore(0);
         private Reader named;
 
@@ -106,6 +108,7 @@ final class TailRunTest
             {
                 return 0;
             }
+            next += Math.floorMod(-next, log.stride);
             handler.onCommand(next, 0, 1, new UnsafeBuffer(new byte[0]), 0, 0);
             log.first = next == log.cutAfter ? next + 5 : log.first;
             next++;
@@ -169,6 +172,16 @@ final class TailRunTest
         assertEquals(List.of("the cluster did not find the start within 10 ms; run 'synod doctor' to find the cause"),
             complaints);
         log.lookups.release();
+    }
+
+    @Test
+    void aFilterDoesNotLeadPastTheEnd() throws InterruptedException
+    {
+        log.stride = 7;
+
+        assertEquals(Exit.OK, run(1, Long.MAX_VALUE));
+
+        assertEquals(List.of(7L, 14L), printed);
     }
 
     @Test
