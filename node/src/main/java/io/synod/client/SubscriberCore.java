@@ -39,6 +39,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     private long assembledLimit;
     private long assembledSequence;
     private int assembledLength;
+    private int assembledTotal;
     private int assembledFrom = Members.NOBODY;
     /** Null for all commands. */
     private SubjectFilter filter;
@@ -293,9 +294,10 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
         }
         members.onCommands(memberId);
         damagedAt = isWanted ? MemberSet.without(damagedAt, memberId) : damagedAt;
-        if (filter != null && memberId != assembledFrom)
+        final boolean isOtherLength = part.firstSequence() == assembledSequence && part.totalLength() != assembledTotal;
+        if (filter != null && (memberId != assembledFrom || isOtherLength))
         {
-            // A member without filters has other bytes for the same sequences.
+            // A member without filters has other bytes for the same sequences, and so had this one before its upgrade.
             assembledFrom = memberId;
             assembledSequence = 0;
         }
@@ -355,6 +357,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
             assembledLimit = part.firstSequence() + part.commandCount();
             assembly.putBytes(part.partOffset(), part.buffer(), part.offset(), part.length());
             assembledLength = end;
+            assembledTotal = part.totalLength();
         }
         return end < part.totalLength() || deliver(assembly, 0, part.totalLength(), part);
     }
