@@ -437,7 +437,7 @@ public interface OrderedLog extends AutoCloseable
 
     /**
      * Returns a view whose readers continue at the oldest retained command if retention has overtaken them, instead of
-     * failing with {@link LogTruncatedException}.
+     * failing with {@link LogTruncatedException}. With a wrapper of a log, call this on the wrapper.
      *
      * @param onGap is told which commands the reader misses, on the handler's thread and in order with the commands. If
      *              it throws, the reader stays before the gap.

@@ -87,13 +87,15 @@ class SubjectCommandsTest
             check(append("x", "--unless-subject-after", "4"), 2, "needs --subject");
             assertEquals(List.of("3 [subject item.2] c"), tail("item.2"));
             check(Processes.synod(with("tail", "--json", "--limit", "1")), 0, "\"subject\":\"item.1\"");
-            check(Processes.synod(with("tail", "--subject", "a*b")), 2, "a subject has 1 to 255 bytes");
+            check(Processes.synod(with("tail", "--subject", "a*b")), 2, "'*' only once");
             Processes.awaitResult(run -> run.exitCode() == 0, with("doctor"));
             check(Processes.synod(with("backup", path("backup"))), 0, "commands 1 to 4");
             assertEquals(4, Files.readAllBytes(directory.resolve("backup"))[8], "the format");
             member.destroy();
             processes.awaitExit(member, "old.log");
             check(Processes.synod("journal", "dump", path("old")), 0, "rejection");
+            check(Processes.synod("recover", path("old"), path("recovered")), 0, "");
+            assertEquals(4, Files.readAllBytes(directory.resolve("recovered"))[8], "the format");
 
             check(Processes.synod(with("restore", path("backup"), "--id", "0", "--dir", path("new"),
                 "--set", "segmentLength=4m")), 0, "");
@@ -102,6 +104,32 @@ class SubjectCommandsTest
             assertEquals(
                 List.of("1 [subject item.1] a", "2 [subject item.1] b", "3 [subject item.2] c"), tail("item.*"));
         }
+    }
+
+    @Test
+    void aLogWithSubjectsIsNotRestoredBesideTheLastRelease() throws IOException, InterruptedException
+    {
+        assumeTrue(Boolean.getBoolean("synod.long"), "builds a release: only with -Dsynod.long=true");
+        final String jar = ReleasedDowngradeTest.build("1.0.0", directory);
+        try (Processes processes = new Processes(directory))
+        {
+            processes.start("source", null, withNamedLogs(0, "source-data"));
+            check(Processes.synod(with("log", "create", "stock")), 0, "");
+            check(append("a", "--log", "stock", "--subject", "a"), 0, "1 appended");
+            check(Processes.synod(with("backup", path("backup"))), 0, "");
+
+            addresses = String.join(",", Processes.addresses(2));
+            processes.start("member0", null, withNamedLogs(0, "data0"));
+            processes.startWith(jar, "member1", withNamedLogs(1, "data1"));
+            check(append("before"), 0, "1 appended");
+            assertNotEquals(0, Processes.synod(with("log", "restore", path("backup"), "stock")).exitCode());
+            check(append("both members are needed"), 0, "1 appended");
+        }
+    }
+
+    private String[] withNamedLogs(final int id, final String name)
+    {
+        return Stream.concat(Stream.of(node(id, name)), Stream.of("--set", "namedLogs=true")).toArray(String[]::new);
     }
 
     @Test
