@@ -109,12 +109,13 @@ final class ReplicaKeeper
 
     /**
      * Whether the log has moved off this node, so that the replica must be deleted. That applies even if the log is
-     * about to move back here, because this node must rejoin with an empty replica.
+     * about to move back here, because this node must rejoin with an empty replica. An entry that is older than the
+     * replica's membership proves nothing: the replica may have become a voter since.
      */
     private boolean hasMovedAway(final CatalogEntry entry, final Replicas.Local local, final boolean isWanted)
     {
         return !MemberSet.contains(entry.actual().members(), nodeId) &&
-            (!isWanted || (local.isAdmitted() && local.membership().epoch() <= entry.actual().epoch()));
+            (local.isAdmitted() ? local.membership().epoch() <= entry.actual().epoch() : !isWanted);
     }
 
     /**

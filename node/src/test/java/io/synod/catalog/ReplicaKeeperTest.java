@@ -49,6 +49,19 @@ final class ReplicaKeeperTest implements Replicas
     }
 
     @Test
+    void anEntryFromBeforeAReplicaBecameAVoterDeletesNothing()
+    {
+        final long others = 0b110;
+        final Local voter = new Local(false, true, 0, new LogMembership(19, ALL, 0), false, 0, null, false);
+        locals.put(2, voter);
+
+        keeper.keep(new CatalogEntry(2, "log", LogOptions.defaults(), 0, 0, new Placement(others, 0, 1),
+            new LogMembership(17, others, 0), 0, 0), voter, updates, 0);
+
+        assertEquals(voter, locals.get(2));
+    }
+
+    @Test
     void anEmptyNodeReportsAllItsLogsButJoinsOnlyAFewAtATime()
     {
         IntStream.range(2, 102).forEach(id -> keep(id, 1, 0));

@@ -6,9 +6,10 @@ import java.util.List;
 /**
  * Mistakes in the rules of {@code docs/internals/catalog.md}. For {@link io.synod.simulator.CatalogRun}.
  * <p>
- * Not here, because seeds reach them too seldom: a founder that has missed the formation and never joins
- * ({@code ReplicaKeeperTest}), a repeated drop that hits a later log, an outdated placement ({@code CatalogTest}), and
- * a demotion that strands a lagging voter ({@code ChangeMembershipTest}).
+ * Not here, because seeds reach them too seldom: a founder that has missed the formation and never joins, an outdated
+ * entry that deletes a new voter ({@code ReplicaKeeperTest}), a deleted replica's late request to join
+ * ({@code ApplicantsTest}), a repeated drop that hits a later log, an outdated placement ({@code CatalogTest}), and a
+ * demotion that strands a lagging voter ({@code ChangeMembershipTest}).
  */
 final class CatalogMutants
 {
@@ -104,8 +105,8 @@ final class CatalogMutants
             "                replicas.delete(id);\n",
             ""),
         Mutant.of("A log that returns to a node finds its obsolete replica there", "V2", KEEPER,
-            "(local.isAdmitted() && local.membership().epoch() <= entry.actual().epoch()));",
-            "false);"),
+            "local.membership().epoch() <= entry.actual().epoch() : !isWanted);",
+            "!isWanted : !isWanted);"),
         Mutant.of("A creation waits for a founder that is gone", "V2", PLANNER,
             "present != MemberSet.EMPTY && (present & ~available) == MemberSet.EMPTY",
             "present != MemberSet.EMPTY"),
