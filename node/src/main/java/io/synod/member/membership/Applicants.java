@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.member.membership;
 
+import org.agrona.collections.LongHashSet;
+
 import io.synod.protocol.ConfigException;
+import io.synod.protocol.MemberSet;
+import io.synod.quorum.CurrentMembership;
 import io.synod.transport.aeron.MemberAddresses;
 
 /**
@@ -17,6 +21,23 @@ final class Applicants
     private final String[] addresses = new String[Long.SIZE];
     private final long[] heardNs = new long[Long.SIZE];
     private final long[] sinceNs = new long[Long.SIZE];
+    private final LongHashSet admitted = new LongHashSet();
+
+    /** Remembers the incarnations of a membership, so that {@link #isReplaced} knows them later. */
+    void onMembership(final CurrentMembership membership)
+    {
+        final long members = membership.get().members();
+        for (int id = MemberSet.first(members); id != MemberSet.NOBODY; id = MemberSet.next(members, id))
+        {
+            admitted.add(membership.digest(id));
+        }
+    }
+
+    /** Whether an incarnation was once the member with this id, and another has taken its place. */
+    boolean isReplaced(final int id, final long digest, final CurrentMembership membership)
+    {
+        return membership.get().isMember(id) && membership.digest(id) != digest && admitted.contains(digest);
+    }
 
     void onApplication(final int id, final long digest, final String address, final long nowNs)
     {

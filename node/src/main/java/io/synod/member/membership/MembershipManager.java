@@ -121,6 +121,7 @@ public final class MembershipManager implements Admissions, HelloInbox
         writtenEpoch = this.initial.epoch();
         streams = new MemberStreams(config, view, peers);
         seenEpoch = membership.epoch();
+        applicants.onMembership(membership);
     }
 
     /** Sets the object through which other threads request membership changes. Call this before the first iteration. */
@@ -151,6 +152,7 @@ public final class MembershipManager implements Admissions, HelloInbox
         {
             seenEpoch = membership.epoch();
             seenNs = now;
+            applicants.onMembership(membership);
         }
         if (membership.epoch() != streams.followedEpoch() && now - seenNs >= leaderTimeoutNs)
         {
@@ -344,7 +346,9 @@ public final class MembershipManager implements Admissions, HelloInbox
     public void onApplication(
         final int from, final long incarnationDigest, final String address, final boolean autoReplace)
     {
-        if (from == memberId)
+        // A named log admits applicants without an operator. A late request of a deleted replica must not displace
+        // the replica that has replaced it, which would never learn of that.
+        if (from == memberId || isNamed && applicants.isReplaced(from, incarnationDigest, membership))
         {
             return;
         }

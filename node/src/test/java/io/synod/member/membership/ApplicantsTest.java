@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.member.membership;
+
+import org.junit.jupiter.api.Test;
+
+import io.synod.protocol.Slot;
+import io.synod.quorum.CurrentMembership;
+import io.synod.quorum.Quorum;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+class ApplicantsTest
+{
+    private final Applicants applicants = new Applicants();
+
+    private CurrentMembership admit(final int epoch, final long learnerDigest)
+    {
+        final MemberTable table = new MemberTable();
+        table.vote(0);
+        table.set(0, 10, "a:1");
+        table.learn(1, false);
+        table.set(1, learnerDigest, "b:1");
+        final CurrentMembership membership =
+            new CurrentMembership(table.describe(epoch, Quorum.majority(1)), Slot.NONE + epoch);
+        applicants.onMembership(membership);
+        return membership;
+    }
+
+    @Test
+    void allEarlierIncarnationsOfAMemberAreKnownAsReplaced()
+    {
+        admit(2, 11);
+        admit(3, 12);
+        final CurrentMembership latest = admit(4, 13);
+
+        assertTrue(applicants.isReplaced(1, 11, latest));
+        assertTrue(applicants.isReplaced(1, 12, latest));
+        assertFalse(applicants.isReplaced(1, 13, latest), "the member");
+        assertFalse(applicants.isReplaced(1, 14, latest), "a new directory");
+        assertFalse(applicants.isReplaced(2, 11, latest), "no member: it must be told that it was removed");
+    }
+}
