@@ -25,6 +25,8 @@ final class FaultyMachine implements ReplicatedStateMachine
     private final UnsafeBuffer answer = new UnsafeBuffer(new byte[1]);
     private Timers timers;
     private long hash;
+    /** A member has no digests from before a snapshot, so it can only name the first command after it. */
+    private boolean isJustRestored;
     /** Added to the state; 0 on a correct member. */
     long corruption;
     /** The corruption that the first command or timer from {@link #corruptFromNs} on causes. */
@@ -47,7 +49,8 @@ final class FaultyMachine implements ReplicatedStateMachine
     @Override
     public void onCommand(final Command command, final Reply reply)
     {
-        lastOnCorrectState = corruption == 0 ? command.sequence() : lastOnCorrectState;
+        lastOnCorrectState = corruption == 0 || isJustRestored ? command.sequence() : lastOnCorrectState;
+        isJustRestored = false;
         change(command.timeNs());
         if (command.buffer().getByte(command.offset()) == TICK)
         {
@@ -108,5 +111,6 @@ final class FaultyMachine implements ReplicatedStateMachine
     public void restore(final InputStream in) throws IOException
     {
         hash = new DataInputStream(in).readLong();
+        isJustRestored = true;
     }
 }

@@ -149,6 +149,12 @@ public final class HostsRun
         {
             disks.replace(journals.get(i), journals.get(i).goBackTo(copies.get(i)));
         }
+        if (journals.size() > 1)
+        {
+            // A log that was created meanwhile loses what only the shared write-ahead file had made durable.
+            disks.all().stream().filter(disk -> !disk.hasGoneBack).toList()
+                .forEach(disk -> disks.replace(disk, disk.goBackTo(disk.copy())));
+        }
         if (!isOfNamedLog && random.chance(0.7))
         {
             NodeDisks.io(() -> Files.write(nodeFile, nodeCopy));

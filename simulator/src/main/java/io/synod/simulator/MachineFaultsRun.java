@@ -203,7 +203,17 @@ public final class MachineFaultsRun
         }
         else
         {
+            final long slot = cluster.members.stream().mapToLong(SimMember::appliedThrough).min().orElseThrow();
             cluster.members.forEach(member -> machines.corrupt(member.memberId));
+            cluster.events.runFor(3 * SECOND_NS / 2);
+            if (cluster.chosen.chosenThrough() > slot)
+            {
+                // A majority may have moved on with intact samples of that slot, and rightly outvotes the others.
+                cluster.events.runFor(LIMIT_NS);
+                Violation.check(2 * MemberSet.size(machines.outvoted) < MemberSet.size(all), "H4",
+                    "a majority stopped as diverged: the member set {}", machines.outvoted);
+                return;
+            }
         }
         await("H4", "states that all differ are not reported by every member", LIMIT_NS, () -> cluster.setOf(member ->
             member.isAlive() && divergenceOf(member) != null && !divergenceOf(member).isBacked() &&
