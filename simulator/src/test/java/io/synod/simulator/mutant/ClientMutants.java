@@ -19,8 +19,8 @@ final class ClientMutants
     static final List<Mutant> ALL = List.of(
         // The member's service.
         Mutant.of("A command is acknowledged before it is decided", "5, I14; history 28", APPENDS,
-            "            commands += count;\n            if (isThrottled)",
-            "            commands += count;\n            final io.synod.transport.client.AckRuns early = " +
+            "? 0 : count;\n            if (isThrottled)",
+            "? 0 : count;\n            final io.synod.transport.client.AckRuns early = " +
                 "new io.synod.transport.client.AckRuns().start(sessionId, 1);\n" +
                 "            early.addRun(requestId, result, 1);\n            connection.answers.sendAcks(early);\n" +
                 "            if (isThrottled)"),

@@ -22,8 +22,8 @@ final class RecordsMutantTest
     private static final String STATE = "producers.md, state";
 
     private static final List<Mutant> READERS = List.of(
-        Mutant.of("An old reader may subscribe", LEVEL, SERVICE, "nowNs))\n        {\n            feeds.subscribe(",
-            "nowNs) || true) { feeds.subscribe("),
+        Mutant.of("An old reader may subscribe", LEVEL, SERVICE, "nowNs))\n        {\n            final boolean reads",
+            "nowNs) || true) { final boolean reads"),
         Mutant.of("An old tool gets a backup", LEVEL, SERVICE, "nowNs))\n        {\n            feeds.backUp(",
             "nowNs) || true) { feeds.backUp("),
         Mutant.of("A running reader outlasts a higher level", LEVEL, CHECK, "connection.isReader = true;", ""),
