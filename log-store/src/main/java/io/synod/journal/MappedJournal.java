@@ -175,9 +175,9 @@ public final class MappedJournal extends IndexedRecords implements Journal
     @Override
     public long closeBody(final long chainFrom, final long recoveryEnd, final Entry entry)
     {
-        raiseFormatFor(entry);
         Verify.that(recordBuffer.isOpenFor(entry.length()), "an open body is closed");
         entry.body(recordBuffer.buffer, RecordDescriptor.HEADER_LENGTH, entry.length());
+        raiseFormatFor(entry);
         entry.checksum(entryChecksum.compute(entry));
         final Segment segment = tail.segment();
         final int offset = segment.offset(tail.position()) + RecordDescriptor.HEADER_LENGTH;
