@@ -41,6 +41,7 @@ final class SimJournal implements Journal
 
     /** Null until a record is damaged while the member runs. From then on, each body that is read is compared. */
     private JournalReader reader;
+    private long undropped = -1;
 
     /**
      * Pairs an opened journal with a reference journal that contains the surviving records. If older records were
@@ -232,6 +233,9 @@ final class SimJournal implements Journal
     {
         mapped.dropAbove(slot, ballot);
         memory.dropAbove(slot, ballot);
+        // A void entry is not dropped if its header, and so its ballot, is lost. It may be repaired later.
+        undropped = mapped.lastSlot() != memory.lastSlot() && mapped.isFaulty(mapped.lastSlot()) ?
+            mapped.lastSlot() : undropped;
     }
 
     @Override
@@ -317,8 +321,8 @@ final class SimJournal implements Journal
     @Override
     public long lastSlot()
     {
-        // A void entry is not dropped if its header, and so its ballot, is lost.
-        Violation.check(mapped.lastSlot() == memory.lastSlot() || reader != null && mapped.isFaulty(mapped.lastSlot()),
+        Violation.check(mapped.lastSlot() == memory.lastSlot() || mapped.lastSlot() == undropped ||
+            reader != null && mapped.isFaulty(mapped.lastSlot()),
             "S2", "the journal of member {} ends at slot {}, but should end at slot {}", memberId, mapped.lastSlot(),
             memory.lastSlot());
         return mapped.lastSlot();
