@@ -152,6 +152,11 @@ final class RunningNode
         {
             node.catalogNode.afterRound();
         }
+        else if (manager() != null && node.isMended)
+        {
+            // A catalog would confirm these. Without that, a replica waits to hear all members, even lost ones.
+            manager().logs().forEach(replica -> replica.control().mayBeObsolete = false);
+        }
         return (mainDisk.isAllDurable() ? step(syncer) : 0) + (areNamedDurable ? step(namedSyncer) : 0);
     }
 
