@@ -14,6 +14,7 @@
  *     {@code DeadLetter.releaseWith}
  * <li>waiting for several subscriptions: {@code Subscription.beginWait}, {@code Subscription.endWait}
  * <li>the health of listeners: {@code Subscription.stall}
+ * <li>readers of filtered logs: {@code Subscription.returnOnSkip}, {@code FutureLog.filteredLike}
  * <li>machine kinds: {@code MachineKind.keepsCommands}, {@code MachineKind.holdsStateInHeap}
  * <li>queries to one member: {@code Consistency.localAt}
  * <li>producers: {@code ProducerOptions.withLongAppends}, {@code ProducerOptions.asLookup}
