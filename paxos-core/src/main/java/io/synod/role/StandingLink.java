@@ -21,6 +21,8 @@ final class StandingLink
     private boolean isAsked;
     private boolean isTrusted;
     boolean isRevoked;
+    /** Whether the peer's node was lost when the replica last ran. */
+    boolean wasLost;
     int renewals;
     long repeatedNs;
     long sentNs = Long.MIN_VALUE / 2;

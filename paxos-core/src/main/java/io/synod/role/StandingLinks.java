@@ -90,7 +90,8 @@ public final class StandingLinks
     /**
      * Passes the pulses received since the last call to the replica's links, and returns the peers whose heartbeats
      * they repeated. A peer whose heartbeat is invalidated has one leader timeout to send another, so that invalidation
-     * alone causes no election.
+     * alone causes no election. A peer that was already lost gets no such time: its node may have returned without
+     * the replica.
      */
     public long repeat(final Links replicaLinks)
     {
@@ -99,13 +100,19 @@ public final class StandingLinks
         {
             final StandingLink link = links[peer];
             replicaLinks.grace(peer, pulses.graceNs(peer));
+            final boolean isInvalid = link.isRevoked || link.renewals != pulses.renewals(peer);
+            if (isInvalid && link.wasLost)
+            {
+                link.doubt();
+            }
+            link.wasLost = !pulses.isLinked(peer);
             if (link.isTrusted() && pulses.isLinked(peer) && link.repeatedNs != pulses.linkedNs(peer))
             {
                 link.repeatedNs = pulses.linkedNs(peer);
                 replicaLinks.onRepeat(peer, link.repeatedNs);
                 repeated = MemberSet.with(repeated, peer);
             }
-            if (link.isRevoked || link.renewals != pulses.renewals(peer))
+            if (isInvalid)
             {
                 link.isRevoked = false;
                 link.renewals = pulses.renewals(peer);

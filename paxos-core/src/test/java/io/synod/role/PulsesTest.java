@@ -3,10 +3,14 @@ package io.synod.role;
 
 import org.junit.jupiter.api.Test;
 
+import io.synod.quorum.CurrentMembership;
+import io.synod.protocol.Heartbeat;
 import io.synod.protocol.MemberSet;
+import io.synod.quorum.Membership;
 import io.synod.protocol.Pulse;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 /** How long a node takes to give up a silent peer. The simulator checks what that means for the logs. */
 class PulsesTest implements Pulses.Owner
@@ -49,6 +53,25 @@ class PulsesTest implements Pulses.Owner
         step(2_000);
 
         assertEquals(300, silenceUntilLostMs());
+    }
+
+    @Test
+    void aNodeThatReturnsDoesNotReviveItsLostReplica()
+    {
+        final CurrentMembership membership = new CurrentMembership(Membership.ofVoters(2));
+        final Links links = new Links(0, membership, Timing.defaults().leaderTimeoutNs());
+        final StandingLinks standing = new StandingLinks(pulses, new CampaignLimit(1), 2);
+        final Heartbeat heartbeat = new Heartbeat();
+        silenceUntilLostMs();
+        standing.stamp(1, heartbeat);
+        standing.onHeartbeat(1, heartbeat.standing(1, heartbeat.serial(), false));
+        links.onHeartbeat(1, heartbeat, 0);
+        standing.repeat(links);
+
+        pulses.onPulse(1, new Pulse().linkId(8));
+        standing.repeat(links);
+
+        assertFalse(links.isHeard(1, nowMs * MS));
     }
 
     private long silenceUntilLostMs()
