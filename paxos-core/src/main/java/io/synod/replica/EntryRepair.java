@@ -89,9 +89,7 @@ final class EntryRepair extends ReplicaPart
             return false;
         }
         final boolean isDecided = slot <= log.decidedThrough();
-        // A repair may release an acknowledgement. If that cannot be deferred now, the next round fetches again.
-        if (!log.gate.isFull() &&
-            (log.repairInPlace(entry) || isDecided && slot <= peerDecidedThrough && log.storeAgain(entry)))
+        if (log.repairInPlace(entry) || isDecided && slot <= peerDecidedThrough && log.storeAgain(entry))
         {
             rounds = 0;
             restartGivingUp(step.nowNs());

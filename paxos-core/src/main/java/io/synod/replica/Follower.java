@@ -214,12 +214,6 @@ final class Follower extends ReplicaPart
             "a fetched entry does not follow the last decided slot (slot, decided)",
             entry.slot(),
             log.filledThrough());
-        if (log.gate.isFull())
-        {
-            catchUp.onDropped();
-            step.ignore(Ignored.GATE_FULL);
-            return false;
-        }
         if (!log.storeDecided(entry))
         {
             catchUp.onDropped();

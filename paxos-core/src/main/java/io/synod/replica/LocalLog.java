@@ -219,6 +219,7 @@ final class LocalLog
         if (acceptor.acknowledgedThrough() > acknowledgedBefore && acceptor.promisedBallot() == acceptor.chainBallot())
         {
             // The fetched slots are in the current leader's chain too. Acknowledge them, so that it need not send them.
+            gate.makeRoom();
             deferAccepted(position, acceptor.chainBallot());
         }
     }

@@ -88,7 +88,7 @@ public final class ReplicaSnapshots extends ReplicaPart
 
     private boolean isWanted(final LogState snapshot)
     {
-        return memberRole.role() == Role.FOLLOWER && snapshot.slot() > log.decidedThrough() && !log.gate.isFull();
+        return memberRole.role() == Role.FOLLOWER && snapshot.slot() > log.decidedThrough();
     }
 
     /**

@@ -80,6 +80,15 @@ public final class DurabilityGate
         return tail - head >= maxCapacity;
     }
 
+    /**
+     * If the gate is full, drops its newest acknowledgement, which the next one includes. Fetched entries need this:
+     * no window limits them, and dropping one would make the member fetch all later ones again.
+     */
+    public void makeRoom()
+    {
+        tail -= isFull() ? 1 : 0;
+    }
+
     /** Defers acknowledging the slots up to {@code through} until the journal is durable up to {@code position}. */
     public void deferAccepted(final long position, final long ballot, final long through)
     {

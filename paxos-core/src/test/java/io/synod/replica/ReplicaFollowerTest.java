@@ -264,6 +264,19 @@ final class ReplicaFollowerTest
     }
 
     @Test
+    void aFullGateDropsNoFetchedEntry()
+    {
+        accept(B1, 1);
+        for (long slot = 1; slot <= 20; slot++)
+        {
+            replica.inbox().onFill(2, 20, Entries.noOp(slot, B1));
+        }
+        force();
+        assertEquals(20, replica.decidedThrough());
+        assertEquals(List.of("accepted -> 0 1.0 through 20"), said());
+    }
+
+    @Test
     void aFullJournalIsCountedAndNothingIsVouchedFor()
     {
         journal.lengthLimit(0);
