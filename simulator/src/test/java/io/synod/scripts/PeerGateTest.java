@@ -92,6 +92,15 @@ public final class PeerGateTest
     }
 
     @Test
+    void aRestartedMemberAsksForItsCheckBeforeAnyFrameArrives()
+    {
+        final GateNodes nodes = running();
+        nodes.runSeconds(11);
+
+        assertEquals(2, nodes.start(2).gate.work(Long.MAX_VALUE / 2, true));
+    }
+
+    @Test
     void aCopyOfARunningMemberDoesNotVote() throws IOException
     {
         final GateNodes nodes = running();

@@ -87,6 +87,12 @@ public final class PeerGate
     {
         membership = main;
         updateLevel();
+        // Ask for the check before the first heartbeat, or the answer would queue behind accepts that are then dropped.
+        final long peers = main.peersOf(memberId);
+        for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
+        {
+            checkable |= records.versionOf(peer) >= NodeStateChannel.SINCE_VERSION ? MemberSet.of(peer) : 0;
+        }
     }
 
     /** Returns whether a frame may be passed to its log. Throws if the frame proves this directory to be outdated. */
