@@ -144,6 +144,11 @@ public final class LogSalvage
 
     private void restore(final int id, final Path file, final Path replica, final int epoch) throws IOException
     {
+        if (Files.notExists(directories.of(id).resolve("journal")))
+        {
+            throw new StorageFault(directories.of(id).toString(), "was lost after this member was chosen to continue " +
+                "the log: run 'synod log recover' again, to choose another replica");
+        }
         try (Survivor survivor = Survivor.openOwn(directories.of(id), context.node().environment());
             BackupWriter writer = BackupWriter.create(file, false))
         {

@@ -120,7 +120,8 @@ final class SimNode extends SimPart implements LogClient.Owner
     void onReplicaFault(final int logId, final Throwable fault, final boolean hasTakenPart)
     {
         final SimDisk disk = disks.find(logId);
-        if (!(fault instanceof CrashNow))
+        // A recovery cannot continue from a directory that is gone.
+        if (!(fault instanceof CrashNow) && !(fault instanceof StorageFault && disk == null))
         {
             (disk == null ? running.mainDisk : disk).judge(fault, hasTakenPart);
             if (catalogNode == null)
