@@ -186,6 +186,11 @@ final class CatalogOperator
             (!entry.isSettled() || MemberSet.size(intact) <= MemberSet.size(entry.actual().voters()) / 2);
     }
 
+    boolean hasMajority(final int id)
+    {
+        return MemberSet.size(intact(id)) > MemberSet.size(whole.checker.entries.get(id).actual().voters()) / 2;
+    }
+
     /** The voters that still have their directories, and have durably stored the current membership. */
     private long intact(final int id)
     {

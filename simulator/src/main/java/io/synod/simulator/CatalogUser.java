@@ -161,7 +161,8 @@ final class CatalogUser
                     drop();
                     return;
                 }
-                if (failure == null && whole.checker.entries.get(id).isSettled())
+                // For a leader timeout after a loss, the other replicas still report a majority.
+                if (failure == null && whole.checker.entries.get(id).isSettled() && whole.operator.hasMajority(id))
                 {
                     isServed = false;
                     whole.operator.doomed.remove(name);

@@ -14,6 +14,8 @@ record Starvation(SimOptions options, SimNodes nodes, SimRandom random)
 {
     private static final int LOGS = 600;
     private static final int PAUSES = 8;
+    /** The most by which a pause exceeds the leader timeout. The grace is at most 3 s, and two pauses may add up. */
+    private static final long MAX_EXCESS_NS = 1_000_000_000L;
     /** The manual promises the usual failover time this long after an overload. */
     private static final long AFTERMATH_NS = 24_000_000_000L;
 
@@ -45,7 +47,7 @@ record Starvation(SimOptions options, SimNodes nodes, SimRandom random)
         long delayNs = 0;
         for (int i = 0; i < PAUSES; i++)
         {
-            final long pauseNs = random.between(timeoutNs, 5 * timeoutNs / 2);
+            final long pauseNs = timeoutNs + random.between(0, Math.min(3 * timeoutNs / 2, MAX_EXCESS_NS));
             nodes.events.after(delayNs, () -> node.pause(pauseNs));
             delayNs += pauseNs + random.between(timeoutNs / 8, timeoutNs / 2);
         }
