@@ -551,6 +551,11 @@
                     <version>3.2.8</version>
                 </plugin>
                 <plugin>
+                    <groupId>org.sonatype.central</groupId>
+                    <artifactId>central-publishing-maven-plugin</artifactId>
+                    <version>0.12.0</version>
+                </plugin>
+                <plugin>
                     <artifactId>maven-artifact-plugin</artifactId>
                     <version>3.6.1</version>
                 </plugin>
@@ -909,6 +914,66 @@
                                 <phase>verify</phase>
                                 <goals>
                                     <goal>sign</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <profile>
+            <!-- With "release" and "sign": bundles the libraries and uploads them to Maven Central's Portal, where the
+                 owner publishes or drops them. With -DskipUpload, it only writes the bundle. -->
+            <id>central</id>
+            <properties>
+                <!-- Unpublished modules override it. -->
+                <maven.deploy.skip>false</maven.deploy.skip>
+            </properties>
+            <build>
+                <plugins>
+                    <plugin>
+                        <artifactId>maven-enforcer-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>fit-for-central</id>
+                                <inherited>false</inherited>
+                                <goals>
+                                    <goal>enforce</goal>
+                                </goals>
+                                <configuration>
+                                    <rules>
+                                        <requireActiveProfile>
+                                            <profiles>release,sign</profiles>
+                                            <message>Maven Central needs sources, Javadoc and signatures: run .ci/publish -Psign,central</message>
+                                        </requireActiveProfile>
+                                    </rules>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <!-- Not an extension, which would replace the deploy plugin: the same build must also write the
+                             archive and the Debian package to target/release. -->
+                        <groupId>org.sonatype.central</groupId>
+                        <artifactId>central-publishing-maven-plugin</artifactId>
+                        <configuration>
+                            <deploymentName>Synod ${project.version}</deploymentName>
+                            <autoPublish>false</autoPublish>
+                            <skipPublishing>${maven.deploy.skip}</skipPublishing>
+                            <excludeArtifacts>
+                                <!-- No published pom refers to this one. -->
+                                <excludeArtifact>synod</excludeArtifact>
+                                <!-- Central limits the bytes and the files of a month. -->
+                                <excludeArtifact>synod-packages</excludeArtifact>
+                            </excludeArtifacts>
+                            <checksums>required</checksums>
+                        </configuration>
+                        <executions>
+                            <execution>
+                                <id>upload-to-central</id>
+                                <phase>deploy</phase>
+                                <goals>
+                                    <goal>publish</goal>
                                 </goals>
                             </execution>
                         </executions>
