@@ -7,32 +7,22 @@ permissions:
   contents: read
 jobs:
   verify:
-    runs-on: ubuntu-latest
-    timeout-minutes: 60
-    steps:
-      - uses: actions/checkout@v4
-        with:
-          # The rolling upgrade builds a released commit.
-          fetch-depth: 0
-      - uses: actions/setup-java@v4
-        with:
-          distribution: temurin
-          java-version: |
-            25
-            17
-      # As root: tests mount small file systems and create network namespaces.
-      - run: sudo env "PATH=$PATH" "JAVA_HOME_17=$JAVA_HOME_17_X64" "JAVA_HOME_25=$JAVA_HOME_25_X64" .ci/run
+    uses: ./.github/workflows/debian.yml
+    with:
+      command: .ci/run
+      # It takes about 40 minutes on two cores.
+      minutes: 90
   development-machines:
     runs-on: ${{ matrix.system }}
     timeout-minutes: 30
     strategy:
       fail-fast: false
       matrix:
-        system: [macos-latest, windows-latest]
+        system: [macos-26, windows-2025]
         java: [17, 25]
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: ${{ matrix.java }}
@@ -46,12 +36,13 @@ jobs:
         run: tools/systems/check here
   release:
     # What the tests do not make: Javadoc, jars of sources and the lists of what each artifact brings along. No test is
-    # called "none", but projects outside of the checkout are built with all that, by Gradle too.
-    runs-on: ubuntu-latest
+    # called "none", but projects outside of the checkout are built with all that, by Gradle too. The image has
+    # Gradle, Maven and PostgreSQL.
+    runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 17
@@ -60,31 +51,26 @@ jobs:
   release-steps:
     # The release gate, on request and for each tag. Each of its steps gets a machine.
     if: github.event_name == 'workflow_dispatch' || github.ref_type == 'tag'
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
     outputs:
       steps: ${{ steps.list.outputs.steps }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - id: list
-        run: echo "steps=$(.ci/steps --list | jq -R . | jq -sc .)" >> "$GITHUB_OUTPUT"
+        # The baseline of "cost" is from one machine, and counts depend on the kernel and the disk.
+        shell: bash
+        run: |
+          steps=$(.ci/steps --list | grep -vx cost | jq -R . | jq -sc .)
+          echo "steps=$steps" >> "$GITHUB_OUTPUT"
+          echo "::notice::This workflow omits the step cost. Run '.ci/release cost' on the machine of the baseline."
   release-gate:
     needs: release-steps
-    runs-on: ubuntu-latest
-    timeout-minutes: 30
     strategy:
       fail-fast: false
       matrix:
         step: ${{ fromJSON(needs.release-steps.outputs.steps) }}
-    steps:
-      - uses: actions/checkout@v4
-        with:
-          fetch-depth: 0
-      - uses: actions/setup-java@v4
-        with:
-          distribution: temurin
-          java-version: |
-            25
-            17
-      - if: matrix.step == 'windows'
-        uses: mamba-org/setup-micromamba@v2
-      - run: sudo env "PATH=$PATH" "JAVA_HOME_17=$JAVA_HOME_17_X64" "JAVA_HOME_25=$JAVA_HOME_25_X64" .ci/steps ${{ matrix.step }}
+    uses: ./.github/workflows/debian.yml
+    with:
+      command: .ci/steps ${{ matrix.step }}
+      minutes: 40
