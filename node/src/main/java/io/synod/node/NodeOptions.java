@@ -121,7 +121,7 @@ final class NodeOptions
         "How long a leader answers linearizable queries without asking a majority. A new leader waits this long " +
         "before it acknowledges commands. Set it on all members. " +
         "Unsafe if a virtual machine can be frozen with its clock.")
-        .byDefault(0L).constraint("at most `timing.leaderTimeout`"));
+        .byDefault(0L).constraint("at most `timing.leaderTimeout`").advanced());
     static final Option<Integer> PRIORITY = config(NodeConfig::priority, Option.of("priority", COUNT,
         "Lower numbers are preferred as leader, and take over once they have caught up. Each step delays a " +
         "candidacy by a quarter of `timing.leaderTimeout`.")
@@ -136,7 +136,7 @@ final class NodeOptions
     static final Option<IdleMode> IDLE_MODE = config(NodeConfig::idleMode,
         Option.of("idleMode", OptionType.choice(IdleMode.class),
         "What idle threads do. `backoff` sleeps. `yield` and `spin` respond sooner, but use a core per thread.")
-        .byDefault(IdleMode.BACKOFF));
+        .byDefault(IdleMode.BACKOFF).advanced());
 
     static final Option<Long> HEARTBEAT_INTERVAL = config(config -> config.timing().heartbeatIntervalNs(),
         Option.of("timing.heartbeatInterval", DURATION,
@@ -147,13 +147,13 @@ final class NodeOptions
         .constraint("at least 3 heartbeats");
     static final Option<Long> RETRANSMIT_INTERVAL = timing(Timing::retransmitIntervalNs, "timing.retransmitInterval",
         "Unanswered messages are sent again after this time, or after two round trips if that is longer.")
-        .atLeast("1ns");
+        .atLeast("1ns").advanced();
     static final Option<Long> DISK_STALL_LIMIT = timing(Timing::diskStallLimitNs, "timing.diskStallLimit",
         "A leader steps down if its disk stalls this long.")
-        .atLeast("1ns");
+        .atLeast("1ns").advanced();
     static final Option<Long> HAND_OVER_TIMEOUT = timing(Timing::handOverTimeoutNs, "timing.handOverTimeout",
         "How long a stopping leader tries to hand over.")
-        .atLeast("1ns");
+        .atLeast("1ns").advanced();
 
     static final Option<Integer> MAX_COMMAND_LENGTH = config(config -> config.limits().maxCommandLength(),
         Option.of("limits.maxCommandLength", SIZE,
@@ -163,32 +163,34 @@ final class NodeOptions
     static final Option<Integer> MAX_BATCH_LENGTH = config(config -> config.limits().maxBatchLength(),
         Option.of("limits.maxBatchLength", SIZE,
         "Size of the largest log entry, which holds one or more commands.")
-        .byDefault(1028 << 10).constraint("at most `transport.peerTermLength` / 8 - `1k` and `16383k`"));
+        .byDefault(1028 << 10).constraint("at most `transport.peerTermLength` / 8 - `1k` and `16383k`").advanced());
     static final Option<Integer> WINDOW_SLOTS = config(config -> config.limits().windowSlots(),
         Option.of("limits.windowSlots", COUNT,
         "Entries that can be undecided at once.")
-        .byDefault(1024).powerOfTwo("1", "65536"));
+        .byDefault(1024).powerOfTwo("1", "65536").advanced());
     static final Option<Long> WINDOW_BYTES = config(config -> config.limits().windowBytes(),
         Option.of("limits.windowBytes", LONG_SIZE,
-        "Total size of the undecided entries.")
-        .byDefault(16L << 20).constraint("at least `limits.maxBatchLength`"));
+        "Total size of the undecided entries. It also determines " +
+        "[how far back a condition reaches](../programming/subjects.md#how-far-back-a-condition-reaches).")
+        .byDefault(16L << 20).constraint("at least `limits.maxBatchLength`").advanced());
     static final Option<Integer> MAX_SESSIONS = config(config -> config.limits().maxSessions(),
         Option.of("limits.maxSessions", COUNT,
         "Concurrent sessions. Each appender has one.")
         .byDefault(1024).range("1", "1048576"));
     static final Option<Integer> REMEMBERED_REQUESTS = config(config -> config.limits().rememberedRequests(),
         Option.of("limits.rememberedRequests", COUNT,
-        "Commands that a session can always have in flight; plain appends in batches can have eight times as many, " +
-        "up to 8,192. Each takes 16 bytes of heap per session.")
-        .byDefault(1024).powerOfTwo("1", "65536").constraint("at most 268435456 / `limits.maxSessions`"));
+        "Commands that each session can have in flight. Each session takes 16 bytes of heap times this number. A " +
+        "session that is no producer and expects no responses can have eight times as many, up to 8,192.")
+        .byDefault(1024).powerOfTwo("1", "65536").constraint("at most 268435456 / `limits.maxSessions`").advanced());
     static final Option<Integer> FETCH_SLOTS = config(config -> config.limits().fetchSlots(),
         Option.of("limits.fetchSlots", COUNT,
         "Entries that a member requests at once to fill a gap; up to 64 times as many from a distant member.")
-        .byDefault(256).range("1", "65536"));
+        .byDefault(256).range("1", "65536").advanced());
     static final Option<Integer> DECIDED_MARK_SLOTS = config(config -> config.limits().decidedMarkSlots(),
         Option.of("limits.decidedMarkSlots", COUNT,
-        "Entries between progress marks in the journal. A higher value writes less, and relearns more at startup.")
-        .byDefault(1024).range("1", "1073741824"));
+        "How often, in entries, the journal records which entries are decided. After a crash, the member must " +
+        "confirm the entries since the last such record with its peers.")
+        .byDefault(1024).range("1", "1073741824").advanced());
 
     static final Option<Map<String, Long>> COMMAND_RATES = member(
         Option.of("clients.commandsPerSecond", ClientRates.TYPE,
@@ -199,14 +201,15 @@ final class NodeOptions
         .byDefault("unlimited", values -> Map.of()).reloadable());
     static final Option<ReaderLevel> MIN_READER = member(Option.of("clients.minReaderRelease",
         new OptionType<>("release", ReaderLevel::parse, ReaderLevel::release),
-        "Older clients get no subscriptions and no backups: `0.0.1`, `0.2.0` or `1.0.0`. Set it on all members.")
+        "Members refuse subscriptions and backups to clients older than this release: `0.0.1`, `0.2.0` or `1.0.0`. " +
+        "Set it on all members.")
         .byDefault(ReaderLevel.ANY).reloadable());
 
     static final Option<Long> RETENTION_BYTES = member(Option.of("retention.bytes", LONG_SIZE,
         "Keeps at least this much of the newest log.")
         .byDefault(RETENTION.bytes()).atLeast("0").reloadable());
     static final Option<Long> RETENTION_AGE = member(Option.of("retention.age", DURATION,
-        "Keeps commands at least this long. With both options, the one that keeps more applies.")
+        "Keeps commands at least this long. If `retention.bytes` is also set, the one that keeps more applies.")
         .byDefault(RETENTION.ageNs()).atLeast("0s").reloadable());
     static final Option<Long> RETENTION_MAX_BYTES = member(Option.of("retention.maxBytes", LONG_SIZE,
         "Deletes the oldest commands beyond this size, even if other options or named subscriptions would keep them.")
@@ -229,28 +232,29 @@ final class NodeOptions
     static final Option<DriverMode> DRIVER_MODE = transport(TransportConfig::driverMode, "transport.driverMode",
         OptionType.choice(DriverMode.class),
         "Where Aeron's media driver runs: on the member's thread, on one extra thread, on three, or in another " +
-        "process (not with `keys`).");
+        "process (not with `keys`).")
+        .advanced();
     static final Option<String> DRIVER_DIRECTORY = transport(TransportConfig::driverDirectory,
         "transport.driverDirectory", PATH_TEXT,
         "Directory of the driver's buffers. **It is deleted with its contents** at startup and exit, unless the " +
         "driver is `external`.")
-        .constraint("separate from `dataDirectory`");
+        .constraint("separate from `dataDirectory`").advanced();
     static final Option<Integer> PEER_TERM_LENGTH = transport(TransportConfig::peerTermLength,
         "transport.peerTermLength", SIZE,
         "Buffer for long messages to each other member.")
-        .powerOfTwo("64k", "1g");
+        .powerOfTwo("64k", "1g").advanced();
     static final Option<Integer> REQUEST_TERM_LENGTH = transport(TransportConfig::requestTermLength,
         "transport.requestTermLength", SIZE,
         "Buffer for a client's requests to each member.")
-        .powerOfTwo("64k", "1g");
+        .powerOfTwo("64k", "1g").advanced();
     static final Option<Integer> ANSWERS_TERM_LENGTH = transport(TransportConfig::answersTermLength,
         "transport.answersTermLength", SIZE,
         "Buffer for the responses to each client.")
-        .powerOfTwo("64k", "1g").constraint("at least `256k` on a member");
+        .powerOfTwo("64k", "1g").constraint("at least `256k` on a member").advanced();
     static final Option<Integer> COMMANDS_TERM_LENGTH = transport(TransportConfig::commandsTermLength,
         "transport.commandsTermLength", SIZE,
         "Buffer for the commands to each subscribing client.")
-        .powerOfTwo("64k", "1g").constraint("at least `512k` on a member");
+        .powerOfTwo("64k", "1g").constraint("at least `512k` on a member").advanced();
     static final Option<Integer> MTU_LENGTH = transport(TransportConfig::mtuLength, "transport.mtuLength", SIZE,
         "Size of a datagram to other machines. Use 8960 with jumbo frames.")
         .range("512", "65504").constraint("a multiple of 32");
@@ -258,15 +262,16 @@ final class NodeOptions
         "transport.loopbackMtuLength", SIZE,
         "Size of a datagram within one machine.")
         .byDefault("`32k` on Linux, else `8k`", values -> TRANSPORT.loopbackMtuLength())
-        .range("512", "65504").constraint("a multiple of 32");
+        .range("512", "65504").constraint("a multiple of 32").advanced();
     static final Option<Integer> SOCKET_BUFFER_LENGTH = transport(TransportConfig::socketBufferLength,
         "transport.socketBufferLength", SIZE,
         "Kernel socket buffer. Linux caps it at `net.core.rmem_max`.")
-        .range("512", "1g");
+        .range("512", "1g").advanced();
     static final Option<Integer> RECEIVER_WINDOW_LENGTH = transport(TransportConfig::receiverWindowLength,
         "transport.receiverWindowLength", SIZE,
         "How far a sender can be ahead of its receiver, per 5 ms of round trip.")
-        .constraint("at least both MTUs, at most `transport.socketBufferLength` and `transport.peerTermLength` / 2");
+        .constraint("at least both MTUs, at most `transport.socketBufferLength` and `transport.peerTermLength` / 2")
+        .advanced();
 
     static final Option<String> RESPONSE_HOST = client(Option.of("responseHost", OptionType.text("`host`"),
         "Local address at which the client receives responses. If it is a loopback address and a member runs on " +
@@ -274,19 +279,19 @@ final class NodeOptions
         .byDefault("127.0.0.1"));
     static final Option<Integer> CLIENT_COMMAND_LENGTH = client(Option.of("maxCommandLength", SIZE,
         "Size of the largest command, until the client learns the leader's limit.")
-        .byDefault(1 << 20).atLeast("0"));
+        .byDefault(1 << 20).atLeast("0").advanced());
     static final Option<Long> CONNECT_INTERVAL = client(Option.of("times.connectInterval", DURATION,
         "Time between connection attempts.")
-        .byDefault(TIMES.connectIntervalNs()).atLeast("1ns"));
+        .byDefault(TIMES.connectIntervalNs()).atLeast("1ns").advanced());
     static final Option<Long> KEEP_ALIVE_INTERVAL = client(Option.of("times.keepAliveInterval", DURATION,
         "Time between keep-alives.")
-        .byDefault(TIMES.keepAliveIntervalNs()).atLeast("1ns"));
+        .byDefault(TIMES.keepAliveIntervalNs()).atLeast("1ns").advanced());
     static final Option<Long> MEMBER_TIMEOUT = client(Option.of("times.memberTimeout", DURATION,
         "A member that is silent this long is considered down.")
-        .byDefault(TIMES.memberTimeoutNs()).constraint("at least 2 keep-alive intervals"));
+        .byDefault(TIMES.memberTimeoutNs()).constraint("at least 2 keep-alive intervals").advanced());
     static final Option<Long> RETRY_INTERVAL = client(Option.of("times.retryInterval", DURATION,
         "Unanswered requests are sent again after this time; later if more than 4 KiB are in flight.")
-        .byDefault(TIMES.retryIntervalNs()).atLeast("1ns"));
+        .byDefault(TIMES.retryIntervalNs()).atLeast("1ns").advanced());
 
     private NodeOptions()
     {

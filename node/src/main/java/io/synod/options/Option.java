@@ -23,6 +23,7 @@ public final class Option<T>
     private boolean isPowerOfTwo;
     private String constraint;
     private boolean isReloadable;
+    private boolean isAdvanced;
     private boolean isSecret;
 
     private Option(final String name, final OptionType<T> type, final String description)
@@ -95,6 +96,13 @@ public final class Option<T>
         return this;
     }
 
+    /** Marks the option in the manual as one for tuning, whose default suits most deployments. */
+    public Option<T> advanced()
+    {
+        isAdvanced = true;
+        return this;
+    }
+
     /** Declares that the value must not appear in a log. */
     public Option<T> secret()
     {
@@ -115,6 +123,11 @@ public final class Option<T>
     public boolean isReloadable()
     {
         return isReloadable;
+    }
+
+    public boolean isAdvanced()
+    {
+        return isAdvanced;
     }
 
     /** The default, as the manual shows it. */

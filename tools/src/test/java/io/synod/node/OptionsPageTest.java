@@ -53,7 +53,8 @@ final class OptionsPageTest
     private static String row(final Option<?> option)
     {
         return "| `" + option.name() + "` | " + option.defaultText() + " | " + option.rangeText() + " | " +
-            option.description() + (option.isReloadable() ? " *Reloadable.*" : "") + " |\n";
+            (option.isAdvanced() ? "*Advanced.* " : "") + option.description() +
+            (option.isReloadable() ? " *Reloadable.*" : "") + " |\n";
     }
 
     @Test
