@@ -272,7 +272,8 @@ public final class NodeBuilder
      *
      * @return a running node, which the caller must close.
      * @throws ConfigException               if an option is invalid or unknown, the directory belongs to another
-     *                                       member, or the JVM was started without a required flag.
+     *                                       member or has an outdated or diverged journal, or the JVM was started
+     *                                       without a required flag.
      * @throws io.synod.journal.StorageFault if the journal is too damaged for the member to take part.
      */
     public SynodNode start()

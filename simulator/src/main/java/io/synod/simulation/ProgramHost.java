@@ -20,8 +20,9 @@ public interface ProgramHost
     int number();
 
     /**
-     * Returns this process's {@link OrderedLog}. It supports {@code submit}, {@code append}, {@code query} and
-     * {@code close}. The other methods would need a thread, and throw {@link UnsupportedOperationException}.
+     * Returns this process's {@link OrderedLog}. It supports {@code submit}, {@code append}, {@code publish},
+     * {@code query} and {@code close}. The other methods would need a thread, and throw {@link
+     * UnsupportedOperationException}.
      */
     ProgramLog log();
 
