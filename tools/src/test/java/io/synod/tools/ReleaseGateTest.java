@@ -14,9 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** {@code .ci/release}, in a repository whose steps are scripted. */
+/** {@code .ci/release}, in a repository whose steps are scripted, and the inputs of the real steps. */
 @Tag("once")
 @Tag("slow")
 final class ReleaseGateTest
@@ -26,7 +27,13 @@ final class ReleaseGateTest
         #!/bin/sh
         [ "$1" != --list ] || exec printf '%s\\n' first soak-a soak-b
         echo "$1" >> ../ran
+        echo "$SYNOD_SEED" >> "../$1.seeds"
         [ ! -f "../$1" ] || . "../$1"
+        """;
+    /** No step tests the page, and only the soak steps test the file "soak". */
+    private static final String INPUTS = """
+        #!/bin/sh
+        git ls-tree -r HEAD | grep -v page.md | if [ "$2" = first ]; then grep -v soak; else cat; fi
         """;
 
     @TempDir
@@ -42,6 +49,7 @@ final class ReleaseGateTest
         Files.copy(
             SourceTree.root().resolve(".ci/release"), scripts.resolve("release"), StandardCopyOption.COPY_ATTRIBUTES);
         assertTrue(Files.writeString(scripts.resolve("steps"), STEPS).toFile().setExecutable(true));
+        assertTrue(Files.writeString(scripts.resolve("inputs"), INPUTS).toFile().setExecutable(true));
         assertEquals(0, run("git init"), () -> output);
         commit();
     }
@@ -75,7 +83,7 @@ final class ReleaseGateTest
     }
 
     @Test
-    void runsOnlyTheStepsThatHaveNotPassedOnTheTree() throws Exception
+    void runsOnlyTheStepsThatHaveNotPassed() throws Exception
     {
         Files.writeString(directory.resolve("soak-a"), "echo 'ci: it needs root'; exit 1");
         assertRun(".ci/release", 1, "first", "soak-a", "soak-b");
@@ -95,6 +103,69 @@ final class ReleaseGateTest
         assertPrinted("\\| first \\| not run .*");
         assertPrinted(".* Do not release this commit.");
         assertRun(".ci/release soak", 2);
+    }
+
+    @Test
+    void aChangeVoidsOnlyTheStepsThatTestIt() throws Exception
+    {
+        assertRun(".ci/release", 0, "first", "soak-a", "soak-b");
+        assertEquals(0, run("git rev-parse --short HEAD"));
+        final String tested = output.strip();
+
+        Files.createFile(repository.resolve("page.md"));
+        commit();
+        assertRun(".ci/release", 0);
+        assertPrinted("\\| first \\| passed \\| .* \\| " + tested + " \\| .*");
+
+        Files.createFile(repository.resolve("soak"));
+        commit();
+        assertRun(".ci/release", 0, "soak-a", "soak-b");
+    }
+
+    @Test
+    void aStepRepeatsItsSeedUntilItPasses() throws Exception
+    {
+        Files.writeString(directory.resolve("first"), "exit 1");
+        assertRun(".ci/release first", 1, "first");
+        Files.delete(directory.resolve("first"));
+        for (final String change : List.of("fix", "next"))
+        {
+            Files.createFile(repository.resolve(change));
+            commit();
+            assertRun(".ci/release first", 0, "first");
+        }
+
+        final List<String> seeds = Files.readAllLines(directory.resolve("first.seeds"));
+        assertEquals(seeds.get(0), seeds.get(1));
+        assertNotEquals(seeds.get(1), seeds.get(2));
+        assertPrinted("\\| first \\| passed \\| .* \\| " + seeds.get(2) + " \\| .*");
+    }
+
+    @Test
+    void eachTestClassOfThisRepositoryHasOneStepOnJdk17() throws Exception
+    {
+        repository = SourceTree.root();
+        assertEquals(0, run("git ls-files '*/src/test/java/*Test.java' | sort"), () -> output);
+        final String all = output;
+
+        assertEquals(0, run("for step in $(.ci/steps --list | grep -vE '^(jdk25-|jackson|fuzz|seeds)'); do " +
+            ".ci/inputs tests $step; done | sort"), () -> output);
+
+        assertEquals(all, output);
+    }
+
+    @Test
+    void aStepOfThisRepositoryDependsOnItsCodeButNotOnProseOrOtherTests() throws Exception
+    {
+        repository = SourceTree.root();
+
+        assertEquals(0, run(".ci/inputs files long-gateways | awk '{ print $NF }'"), () -> output);
+
+        assertPrinted("pom.xml");
+        assertPrinted("paxos-core/src/main/.*");
+        assertPrinted("testkit/src/main/.*");
+        assertPrinted("gateways/kafka/src/test/resources/.*");
+        assertEquals(List.of(), output.lines().filter(file -> file.matches(".*[.]md|node/src/test/.*")).toList());
     }
 
     @Test
