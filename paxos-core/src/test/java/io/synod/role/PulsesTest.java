@@ -3,11 +3,11 @@ package io.synod.role;
 
 import org.junit.jupiter.api.Test;
 
-import io.synod.quorum.CurrentMembership;
 import io.synod.protocol.Heartbeat;
 import io.synod.protocol.MemberSet;
-import io.synod.quorum.Membership;
 import io.synod.protocol.Pulse;
+import io.synod.quorum.CurrentMembership;
+import io.synod.quorum.Membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
