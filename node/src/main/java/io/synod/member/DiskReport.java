@@ -37,7 +37,7 @@ final class DiskReport
      */
     private static final long MAX_MAIN_INTERVAL_NS = TimeUnit.SECONDS.toNanos(15);
 
-    /** The disk space that a named log reserves: enough for a snapshot of a few dozen sessions. */
+    /** The disk space that a named log reserves: enough for a snapshot of at least 15 sessions. */
     private static final int NAMED_RESERVE_LENGTH = 256 << 10;
 
     /** The pause after a measurement is this multiple of its duration, because listing a large journal can be slow. */
