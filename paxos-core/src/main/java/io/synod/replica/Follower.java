@@ -59,9 +59,11 @@ final class Follower extends ReplicaPart
     void onPrepare(final long ballot, final long fromSlot)
     {
         verifyMayFollow(ballot);
+        // A candidate that lacks truncated slots gives up on this promise, and this member may have to lead instead.
+        final boolean mayWin = !log.isTruncated(fromSlot);
         if (ballot > acceptor.promisedBallot())
         {
-            if (log.promise(ballot, fromSlot))
+            if (log.promise(ballot, fromSlot) && mayWin)
             {
                 deferTo(Ballot.memberId(ballot));
             }
@@ -69,7 +71,7 @@ final class Follower extends ReplicaPart
         else if (acceptor.chainBallot() != ballot)
         {
             log.repeatPromise(ballot, fromSlot);
-            if (MemberSet.contains(links.good(step.nowNs()), Ballot.memberId(ballot)))
+            if (mayWin && MemberSet.contains(links.good(step.nowNs()), Ballot.memberId(ballot)))
             {
                 // Delay this member's own campaign only if the link works both ways. A candidate that cannot hear this
                 // member would repeat its prepare forever.

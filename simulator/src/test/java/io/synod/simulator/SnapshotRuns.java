@@ -129,6 +129,43 @@ public final class SnapshotRuns
         }
     }
 
+    /** The leader dies, and a member that lacks truncated slots campaigns again and again. Its peer must lead. */
+    public static final class HopelessCandidate
+    {
+        private static final int CAMPAIGNS = 8;
+
+        private HopelessCandidate()
+        {
+        }
+
+        public static SimReport run(final long seed)
+        {
+            return new DirectedRun(seed, 3, DirectedRun.limits(16), DirectedRun.keeping(SEGMENT_LENGTH), NO_CLIENTS)
+                .play(HopelessCandidate::play);
+        }
+
+        private static void play(final DirectedRun run)
+        {
+            final SimMember first = run.awaitLeader();
+            final SimMember candidate = run.next(first);
+            final SimMember peer = run.next(candidate);
+            run.connect(candidate, false);
+            run.decide(10);
+            run.pass(SECOND);
+            // The peer has no snapshot to send, which is like one that takes long to transfer.
+            truncate(peer, peer.replica().decidedThrough());
+            first.dieForGood();
+            run.connect(candidate, true);
+            final long pauseNs = run.cluster.options.timing().leaderTimeoutNs() * 9 / 10;
+            for (int i = 0; i < CAMPAIGNS && !peer.leads(); i++)
+            {
+                run.campaign(candidate);
+                run.pass(pauseNs);
+            }
+            run.await("the peer leads", 0, peer::leads);
+        }
+    }
+
     /** A follower truncates the values that its promise has reported, before the new leader proposes them again. */
     public static final class TruncationAfterPromise
     {

@@ -45,6 +45,9 @@ final class DirectedMutantTest
         group(SnapshotRuns.TruncationAfterPromise.class,
             Mutant.of("A peer that has truncated a value is never sent its body", "4.1, V2", CURSOR,
                 "needsBodies |= wanted == expectedSlot;", "")),
+        group(SnapshotRuns.HopelessCandidate.class,
+            Mutant.of("A member defers to a candidate that lacks truncated slots", "6, V1", "replica/Follower.java",
+                "mayWin = !log.isTruncated(fromSlot);", "mayWin = true;")),
         group(ReturningPeerRun.class,
             Mutant.of("Slots that a returning peer has fetched count as proof of its stream", "13, V9", CURSOR,
                 "wasDown = isInDoubt;", "wasDown = false;")
