@@ -131,6 +131,10 @@ final class Decay
         // A record that a new leader's stream has not put in place yet belongs to no slot, until the next scan.
         for (int pass = 0; pass < 2; pass++)
         {
+            while (pass > 0 && cluster.events.nowNs() < limitNs && members.stream().anyMatch(Decay::isStaging))
+            {
+                cluster.events.runFor(timeoutNs);
+            }
             members.forEach(Decay::scan);
             // Each turn of the work loop examines one report. A real member takes the next turn at once.
             for (long i = 0; i < strikes; i++)
@@ -145,6 +149,19 @@ final class Decay
             cluster.events.runFor(timeoutNs);
         }
         members.stream().filter(SimMember::isAlive).forEach(this::checkRepaired);
+    }
+
+    private static boolean isStaging(final SimMember member)
+    {
+        return member.isAlive() && member.replica().view().stagedThrough() != Slot.NONE;
+    }
+
+    /** Whether a member has a damaged entry of which no peer has a copy. */
+    static boolean isAnyLost(final SimCluster cluster)
+    {
+        return cluster.members.stream().anyMatch(member -> member.isAlive() &&
+            member.disk.journal().mapped.repairs().nextDamaged(Slot.FIRST) != Slot.NONE &&
+            member.disk.journal().mapped.repairs().isNoCopy());
     }
 
     private static void readAll(final SimMember member)

@@ -143,6 +143,12 @@ final class SimSubscriber extends SimPolled implements CommandHandler
             links.crash();
             start(first);
         }
+        else if (isDone && core.isDamaged() && Decay.isAnyLost(clients.cluster))
+        {
+            // The last copy has decayed. An application gets an error, and may choose to continue after the command.
+            links.crash();
+            start(expected + 1);
+        }
         core.onTime(nowNs, isDone ? FINAL_POLL_LIMIT : random.between(0, maxPollLimit));
         links.pollReplies();
         links.pollCommands();
