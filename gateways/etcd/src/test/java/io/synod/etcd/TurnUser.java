@@ -103,6 +103,11 @@ final class TurnUser extends TestClient
 
     private void renewLease()
     {
+        if (lease != null)
+        {
+            // After a stall, the server may still have the lease. Renewing it would keep its key in the queue forever.
+            lease.close();
+        }
         try
         {
             lease = RenewedLease.grant(gateways, forRenewals, timer);
