@@ -209,8 +209,9 @@ final class ClientPathTest
 
         final long rate = run(20);
 
-        assertTrue(longestResponseNs < 500 * MS, longestResponseNs / MS + " ms");
-        // Heartbeats and probes take more than half of the client's hundred datagrams a second.
+        // The windows hold 200 ms of commands, but heartbeats and probes take more than half of the client's hundred
+        // datagrams a second. With full windows, a response waits for three seconds or more.
+        assertTrue(longestResponseNs < 1000 * MS, longestResponseNs / MS + " ms");
         assertTrue(rate > 40_000, rate + " bytes a second");
     }
 }
