@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -36,6 +37,8 @@ final class LibraryClasses
     private static final Pattern HAS_EFFECTS = Pattern.compile(String.join("|",
         ".*[.](io|net|channels|file|fs|jar|zip|security|spi|ref|reflect|invoke|module|internal|parallel|cache)[.].*",
         "org[.]agrona[.](?!collections[.]|concurrent[.]\\w+Queue$).*"));
+    /** Source that names a preview API does not compile, and reflection cannot tell which classes those are. */
+    private static final Set<String> PREVIEWS = Set.of("java.lang.StableValue", "java.lang.LazyConstant");
 
     private LibraryClasses()
     {
@@ -48,7 +51,7 @@ final class LibraryClasses
         for (final String module : List.of("java.base", "java.sql"))
         {
             classesIn(FileSystems.getFileSystem(URI.create("jrt:/")).getPath("/modules", module)).stream()
-                .filter(name -> name.startsWith("java.")).forEach(names::add);
+                .filter(name -> name.startsWith("java.") && !PREVIEWS.contains(name)).forEach(names::add);
         }
         for (final Class<?> member : ONE_OF_EACH_JAR)
         {
