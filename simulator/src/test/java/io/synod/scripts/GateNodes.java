@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Queue;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -47,6 +46,8 @@ final class GateNodes
     private final Node[] nodes = new Node[COUNT];
     private final long[] digests = { 10, 11, 12 };
     private long nowNs = 1;
+    /** Rising ids are the worst case: a copy's new mark is then above the peers' record of the same generation. */
+    private int startId;
 
     final class Node
     {
@@ -69,8 +70,7 @@ final class GateNodes
             this.id = id;
             final MemberIdentity own = new MemberIdentity(1, 0, id);
             final CurrentMembership membership = newMembership();
-            records = new NodeRecords(
-                directory(id), digests[id], ++lives[id], unchecked, ThreadLocalRandom.current().nextInt(), nowNs);
+            records = new NodeRecords(directory(id), digests[id], ++lives[id], unchecked, ++startId, nowNs);
             gate = new PeerGate(records, DataVolume.UNKNOWN, own, this::offer, peers -> muted = peers);
             gate.connect(membership);
             encoder = new PeerEncoder(new PeerIdentity(own, membership), this::offer);

@@ -4,7 +4,6 @@ package io.synod.scripts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.ThreadLocalRandom;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +29,7 @@ public final class RecordedJournalTest
 
     @TempDir
     private Path directory;
+    private int startId;
 
     /** Runs these tests against a mutant. */
     public static TestScript.Result run(final long seed) throws IOException, ReflectiveOperationException
@@ -39,7 +39,7 @@ public final class RecordedJournalTest
 
     private NodeRecords start(final int life)
     {
-        return new NodeRecords(directory, 10, life, new UncheckedTime(), ThreadLocalRandom.current().nextInt(), 0);
+        return new NodeRecords(directory, 10, life, new UncheckedTime(), ++startId, 0);
     }
 
     private static void saveIfDue(final NodeRecords records)
