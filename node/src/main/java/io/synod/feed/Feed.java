@@ -16,6 +16,7 @@ final class Feed
     private final Entry entry = new Entry();
     private int partOffset;
     private long reportedNs;
+    private long heldBackNs = Long.MIN_VALUE / 2;
     private final boolean usesCredit;
     /** The {@link SubscriptionCredit} bytes sent so far. Sending stops at the client's {@code byteLimit}. */
     private long spent;
@@ -55,7 +56,7 @@ final class Feed
             final int length = Math.min(maxPartLength, entry.length() - partOffset);
             if (!outbox.sendCommands(subscriptionId, entry, partOffset, length))
             {
-                return sent;
+                return sent > 0 ? sent : onBackPressure(nowNs, heartbeatNs);
             }
             reportedNs = nowNs;
             sent++;
@@ -68,14 +69,28 @@ final class Feed
             }
         }
         // Send no heartbeat while out of credit, so a client whose Credit message was lost times out and resubscribes.
-        if (sent == 0 && spent < byteLimit && !hasEnded() && isHeartbeatDue(nowNs, heartbeatNs) &&
-            outbox.sendFeedState(subscriptionId, cursor.nextSequence(), Refusals.NONE))
+        if (sent == 0 && spent < byteLimit && !hasEnded() && isHeartbeatDue(nowNs, heartbeatNs))
         {
+            if (!outbox.sendFeedState(subscriptionId, cursor.nextSequence(), Refusals.NONE))
+            {
+                return onBackPressure(nowNs, heartbeatNs);
+            }
             reportedNs = nowNs;
             // For a named log, count the heartbeat as work: its feeds are polled often only while they report work.
             return usesCredit ? 1 : 0;
         }
         return sent;
+    }
+
+    /** For a named log, reports work once per heartbeat, so that the feed is polled until the stream has room. */
+    private int onBackPressure(final long nowNs, final long heartbeatNs)
+    {
+        if (!usesCredit || nowNs - heldBackNs < heartbeatNs)
+        {
+            return 0;
+        }
+        heldBackNs = nowNs;
+        return 1;
     }
 
     /** Whether the last {@link #work} has read entries that it did not send, so that more may be waiting. */

@@ -323,8 +323,8 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
             {
                 return null;
             }
-            link.commandsOutbox =
-                new CommandsEncoder(identity, memberId, connectionId, link.commands.stream::offerPaced);
+            link.commandsOutbox = new CommandsEncoder(identity, memberId, connectionId,
+                isNamedLog() ? link.commands.shares.newShare() : link.commands.stream::offerPaced);
         }
         return link.commandsOutbox;
     }

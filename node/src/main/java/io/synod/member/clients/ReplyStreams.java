@@ -28,16 +28,19 @@ final class ReplyStreams
     static final class Shared
     {
         final ResponseStream stream;
+        /** For the subscriptions to named logs, which all send on one thread. */
+        final StreamShares shares;
         private final String key;
         private final long openedNs;
         private int connections;
         private long leftNs;
 
-        private Shared(final String key, final ResponseStream stream, final long openedNs)
+        private Shared(final String key, final ResponseStream stream, final NanoClock clock)
         {
             this.key = key;
             this.stream = stream;
-            this.openedNs = openedNs;
+            shares = new StreamShares(stream::offerPaced, clock);
+            openedNs = clock.nanoTime();
         }
     }
 
@@ -87,7 +90,7 @@ final class ReplyStreams
                 return null;
             }
             // Connections that use a failed stream keep it until they connect again.
-            shared = new Shared(key, stream, nowNs);
+            shared = new Shared(key, stream, clock);
             byKey.put(key, shared);
         }
         shared.connections++;

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
+import io.synod.member.clients.StreamSharesTest;
 import io.synod.scripts.BackfillTest;
 import io.synod.scripts.BulkPacerTest;
 import io.synod.scripts.ClusterClockTest;
@@ -98,6 +99,21 @@ final class ScriptedMutantTest
         Mutant.of("A majority of old replicas confirms itself", "C8", CONTROL, "heard == members",
             "2 * Long.bitCount(heard) > Long.bitCount(members)"));
 
+    private static final String SHARES = "member/clients/StreamShares.java";
+    private static final String TURNS = "many-logs-clients.md, subscriptions";
+
+    private static final List<Mutant> UNFAIR_STREAMS = List.of(
+        Mutant.of("The first sender takes all the room", TURNS, SHARES, "waiting > 0 &&", "false &&"),
+        Mutant.of("A sender that was served still counts as waiting", TURNS, SHARES, "waiting -= isWaiting ? 1 : 0;",
+            ""),
+        Mutant.of("A sender that is held back briefly stops the others", TURNS, SHARES, " && isGraceOver()", ""),
+        Mutant.of("A sender that has gone is waited for forever", TURNS, SHARES, " && !areWaitingGone()", ""),
+        Mutant.of("A sender that retries is taken to be gone", TURNS, SHARES, "hasYielded = false;", ""),
+        Mutant.of("A feed with waiting commands falls asleep", TURNS, "feed/Feed.java",
+            "sent > 0 ? sent : onBackPressure(nowNs, heartbeatNs)", "sent"),
+        Mutant.of("A feed with a waiting heartbeat falls asleep", TURNS, "feed/Feed.java",
+            "return onBackPressure(nowNs, heartbeatNs);", "return 0;"));
+
     @TestFactory
     List<DynamicTest> killsEveryMutant()
     {
@@ -112,6 +128,7 @@ final class ScriptedMutantTest
             MutantGroup.of(JournalReserveTest.class, List.of(FullDiskMutants.GREEDY_PROMISES), 1),
             MutantGroup.of(InstalledSnapshotTest.class, List.of(RetentionMutants.UNMOVED_CHAIN), 1),
             MutantGroup.of(PeerCursorScript.class, List.of(RETURNING_PEER, MISSING_BODY), 1),
-            MutantGroup.of(BulkPacerTest.class, List.of(FLOODING_FILLS), 1));
+            MutantGroup.of(BulkPacerTest.class, List.of(FLOODING_FILLS), 1),
+            MutantGroup.of(StreamSharesTest.class, UNFAIR_STREAMS, 1));
     }
 }
