@@ -19,7 +19,7 @@ final class StreamShares
      * A sender is waiting once the stream has rejected it for this long. A fast stream is often full for a moment, and
      * would run empty if senders yielded until the others' next attempt.
      */
-    static final long GRACE_NS = 20_000_000L;
+    static final long GRACE_NS = 100_000_000L;
     /** Waiting senders that have not retried for this long are taken to be gone. */
     static final long PATIENCE_NS = 100_000_000L;
 
@@ -38,6 +38,8 @@ final class StreamShares
         /** Whether the stream has rejected this sender's last frame, and when it began to. */
         private boolean isRejected;
         private long rejectedNs;
+        /** A sender that has waited in this round gets no further grace period, so that it can use its quantum. */
+        private boolean hasWaited;
         private boolean isWaiting;
 
         @Override
@@ -52,13 +54,15 @@ final class StreamShares
             {
                 ownRound = round;
                 sentBytes = 0;
+                hasWaited = false;
                 isWaiting = false;
             }
             hasYielded = false;
             final boolean isSent = stream.offer(head, headLength, body, offset, length);
             sentBytes += isSent ? headLength + length : 0;
             waiting -= isWaiting ? 1 : 0;
-            isWaiting = !isSent && isGraceOver();
+            isWaiting = !isSent && (hasWaited || isGraceOver());
+            hasWaited |= isWaiting;
             waiting += isWaiting ? 1 : 0;
             isRejected = !isSent;
             return isSent;

@@ -92,11 +92,12 @@ public final class StreamSharesTest
     void aSenderHasTheWholeStreamWhileNoOtherWaits()
     {
         holdBack(second, StreamShares.GRACE_NS);
-        room = 1;
+        room = 1000;
         assertTrue(send(second));
+        assertEquals(999, sendAll(first));
+
         holdBack(second, StreamShares.GRACE_NS - 1);
         room = 1000;
-
         assertEquals(1000, sendAll(first));
     }
 
