@@ -444,8 +444,11 @@ final class CallCodec<T>
     {
         try (JsonParser in = parserOf(json.array(), json.arrayOffset(), json.capacity()))
         {
-            in.nextToken();
-            final String name = in.nextFieldName();
+            final String name = in.nextToken() == JsonToken.START_OBJECT ? in.nextFieldName() : null;
+            if (name == null)
+            {
+                throw new JsonParseException(in, "not an event of a service");
+            }
             final Class<?> found = service.events.get(name);
             if (found == null && !service.events.containsValue(wanted))
             {

@@ -2,6 +2,8 @@
 package io.synod.services;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -9,6 +11,7 @@ import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
 
+import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.services.events.EventPage;
 import io.synod.services.events.EventQuery;
@@ -16,6 +19,7 @@ import io.synod.support.Causes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Events, timers and presences, on one member. */
@@ -39,6 +43,19 @@ class EventsTest
         final long third = host.events(0, "ann").items().get(1).position();
         assertNull(host.events(third, "ann", "bob"));
         assertEquals(List.of(new Shop.Sold("tea", 4)), events(third, "ann", "cy"));
+    }
+
+    @Test
+    void anEventWithoutANameIsUndecodable()
+    {
+        final CallCodec<Shop> codec = CallCodec.of(Shop.class);
+        for (final String text : List.of("", "{}", "[]", "[\"Sold\"]", "null", "1"))
+        {
+            final ByteBuffer json = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
+
+            assertEquals(Reason.UNDECODABLE,
+                assertThrows(SynodException.class, () -> codec.decodeEvent(json, Shop.Sold.class), text).reason());
+        }
     }
 
     @Test
