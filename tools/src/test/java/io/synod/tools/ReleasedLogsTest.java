@@ -4,7 +4,6 @@ package io.synod.tools;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
-import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,36 +13,41 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import javax.tools.ToolProvider;
 
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import io.synod.Codec;
 import io.synod.LogProducer;
-import io.synod.MachineKind;
 import io.synod.NamedLogs;
 import io.synod.OrderedLog;
 import io.synod.Subscription;
 import io.synod.messaging.AtomicAppender;
 import io.synod.messaging.AtomicBatch;
-import io.synod.node.NodeBuilder;
+import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
 import io.synod.processes.FreePorts;
 import io.synod.store.KeyRange;
+import io.synod.testkit.ClusterLauncher;
+import io.synod.testkit.FakeClock;
+import io.synod.testkit.JavaProcess;
 import io.synod.testkit.LoopbackPorts;
 import io.synod.testkit.ReleasedData;
 import io.synod.tools.Processes.Run;
@@ -57,6 +61,9 @@ import io.synod.topics.Topics;
 import io.synod.topics.compaction.Compaction;
 import io.synod.transactions.PartitionedStore;
 
+import static io.synod.tools.ReleasedMember.RELEASES;
+import static io.synod.tools.ReleasedMember.WRITERS;
+import static io.synod.tools.ReleasedMember.writersOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -68,6 +75,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * on {@code GraphsWriter.java}.
  * <p>
  * Each {@code writers-RELEASE.jar} has these programs as compiled against that release, and they must still run.
+ * <p>
+ * Producers' names expire, and a compacted topic loses old records. The member for those checks therefore runs with the
+ * date of its data. All other checks hold on any date.
  */
 @Tag("slow")
 @Tag("once")
@@ -77,41 +87,37 @@ final class ReleasedLogsTest
     private static final int WRITTEN = 60;
     private static final int PRODUCED = 20;
     private static final String RESTORED = "restored";
-    /** Each release has added a writer. */
-    private static final List<String> WRITERS =
-        List.of("LogsWriter", "ProducersWriter", "ServicesWriter", "GraphsWriter");
+    private static final Map<String, Instant> WRITTEN_BY = Map.of("0.2.0", Instant.parse("2026-12-29T13:00:00Z"),
+        "0.3.0", Instant.parse("2026-12-30T22:00:00Z"), "1.0.0", Instant.parse("2027-01-04T04:00:00Z"));
 
     @TempDir
     private Path directory;
     private final String members = FreePorts.members(1);
     private final String http = "127.0.0.1:" + LoopbackPorts.find(1)[0];
     private URLClassLoader writers;
+    private ClusterLauncher<JavaProcess> launcher;
 
     static List<String> releases()
     {
-        return List.of("0.1.0", "0.2.0", "0.3.0", "1.0.0");
+        return RELEASES;
     }
 
-    private static List<String> writersOf(final String release)
+    static List<Arguments> releasesWithProducers()
     {
-        return WRITERS.subList(0, releases().indexOf(release) + 1);
+        return RELEASES.stream().skip(1)
+            .flatMap(release -> Stream.of(Arguments.of(release, "data"), Arguments.of(release, RESTORED))).toList();
     }
 
     private void unpack(final String release) throws IOException
     {
         ReleasedData.unpack("logs-" + release + ".zip", directory);
-        load(ReleasedData.file("writers-" + release + ".jar"));
-    }
-
-    private void load(final Path classes) throws IOException
-    {
-        writers = new URLClassLoader(new URL[] {classes.toUri().toURL()}, getClass().getClassLoader());
+        writers = ReleasedMember.load(ReleasedMember.jarOf(release));
     }
 
     @AfterEach
-    void closeWriters()
+    void close()
     {
-        CloseHelper.close(writers);
+        CloseHelper.closeAll(launcher, writers);
     }
 
     @ParameterizedTest
@@ -133,15 +139,25 @@ final class ReleasedLogsTest
     void theBackupSetIsRestored(final String release) throws Exception
     {
         unpack(release);
-        final List<String> command = new ArrayList<>(List.of("restore", directory.resolve("backup").toString(),
-            "--id", "0", "--members", members, "--dir", directory.resolve(RESTORED).toString()));
-        ReleasedData.NAMED_LOGS_OPTIONS.forEach(
-            (name, value) -> command.addAll(List.of("--set", name + "=" + value)));
-        final Run run = Processes.synod(command.toArray(String[]::new));
-        assertEquals(0, run.exitCode(), run::toString);
+        restore();
         try (SynodNode node = start(RESTORED, release))
         {
             checkAll(node, release);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("releasesWithProducers")
+    void theProducersContinue(final String release, final String name) throws Exception
+    {
+        unpack(release);
+        if (name.equals(RESTORED))
+        {
+            restore();
+        }
+        try (SynodClient client = startOnTheDateOf(release, name))
+        {
+            checkProducers(client, client.logs());
         }
     }
 
@@ -150,14 +166,15 @@ final class ReleasedLogsTest
     void theTopicsOfAReleaseWithoutCompactionAreConvertedIntoCompactedOnes() throws Exception
     {
         unpack("0.2.0");
-        try (SynodNode node = start("data", "0.2.0"))
+        try (SynodClient client = startOnTheDateOf("0.2.0", "data"))
         {
             for (final String topic : List.of("orders", "customers"))
             {
                 TopicFixture.run(0, "topic compact " + topic + " --timeout 100s --members " + members + " --backup " +
                     directory.resolve(topic));
             }
-            checkAll(node, "0.2.0");
+            checkLogs(client.logs());
+            checkProducers(client, client.logs());
         }
     }
 
@@ -166,7 +183,7 @@ final class ReleasedLogsTest
     @EnabledIfSystemProperty(named = "synod.long", matches = "true")
     void theClassFilesOfTheWritersRun(final String release) throws Exception
     {
-        load(ReleasedData.file("writers-" + release + ".jar"));
+        writers = ReleasedMember.load(ReleasedMember.jarOf(release));
         writeAndCheck(release);
     }
 
@@ -180,8 +197,8 @@ final class ReleasedLogsTest
         WRITERS.forEach(writer -> arguments.add(ReleasedData.file(writer + ".java").toString()));
         assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)),
             "the compiler's exit code; its messages are above");
-        load(classes);
-        writeAndCheck(releases().get(releases().size() - 1));
+        writers = ReleasedMember.load(classes);
+        writeAndCheck(RELEASES.get(RELEASES.size() - 1));
     }
 
     private void writeAndCheck(final String release) throws Exception
@@ -194,44 +211,45 @@ final class ReleasedLogsTest
                     .invoke(null, (Object)new String[] {members});
             }
             checkAll(node, release);
+            if (writersOf(release).contains("ProducersWriter"))
+            {
+                checkProducers(node, node.logs());
+            }
         }
     }
 
-    @SuppressWarnings("unchecked")
+    private void restore()
+    {
+        final List<String> command = new ArrayList<>(List.of("restore", directory.resolve("backup").toString(),
+            "--id", "0", "--members", members, "--dir", directory.resolve(RESTORED).toString()));
+        ReleasedData.NAMED_LOGS_OPTIONS.forEach(
+            (name, value) -> command.addAll(List.of("--set", name + "=" + value)));
+        final Run run = Processes.synod(command.toArray(String[]::new));
+        assertEquals(0, run.exitCode(), run::toString);
+    }
+
     private SynodNode start(final String name, final String release) throws ReflectiveOperationException
     {
-        final NodeBuilder builder = SynodNode.builder(0, members, directory.resolve(name)).http(http);
-        ReleasedData.NAMED_LOGS_OPTIONS.forEach(builder::option);
-        for (final String writer : writersOf(release))
-        {
-            if (writers.loadClass(writer).getConstructor().newInstance() instanceof Function<?, ?> kinds)
-            {
-                ((Function<Path, List<MachineKind>>)kinds).apply(directory).forEach(builder::machineKind);
-            }
-        }
-        return builder.start();
+        return ReleasedMember.builder(release, writers, members, directory.resolve(name)).http(http).start();
+    }
+
+    /** Starts the member in a child process, and connects to it. */
+    private SynodClient startOnTheDateOf(final String release, final String name) throws IOException
+    {
+        final Optional<FakeClock> clock = FakeClock.create(directory.resolve("clock"));
+        Assumptions.assumeTrue(clock.isPresent(), "needs faketime");
+        clock.get().set(Duration.between(Instant.now(), WRITTEN_BY.get(release)));
+        launcher = new ClusterLauncher<>(directory);
+        launcher.start(launcher.add(new JavaProcess("member 0", launcher.logOf(0))), clock.get().install(JavaProcess
+            .small(List.of("-Xmx512m"), ReleasedMember.class, release, members, directory.resolve(name).toString())));
+        Processes.awaitOutput(0, "", "status", "--members", members);
+        return SynodClient.builder(members).connect();
     }
 
     private static void checkAll(final SynodNode node, final String release) throws Exception
     {
         assertTrue(node.awaitLeader(Duration.ofMinutes(1)));
-        final Topic orders = Topics.on(node.logs()).open("orders").get();
-        assertEquals(20, orders.group("billing").status().orElseThrow().lag());
-        assertEquals(40, orders.group("audit").status().orElseThrow().lag());
-        orders.producer(Codec.utf8()).send("key" + WRITTEN % 7, Integer.toString(WRITTEN)).get();
-        assertReads(orders, ConsumerOptions.noGroup(), 0);
-        assertReads(orders, ConsumerOptions.group("audit"), 20);
-        assertReads(orders, ConsumerOptions.group("billing"), 40);
-        checkStore(node.logs());
-        checkAppender(node.logs());
-        if (writersOf(release).contains("ProducersWriter"))
-        {
-            checkProducer(node);
-            checkProducer(node.log("ledger"));
-            checkCustomers(Topics.on(node.logs()).open("customers").get());
-            assertEquals(OptionalLong.of(1L << 30),
-                Compaction.chosen(node.logs().find("customers/1").get().orElseThrow().options()).retentionMaxBytes());
-        }
+        checkLogs(node.logs());
         if (writersOf(release).contains("ServicesWriter"))
         {
             ServicesWriterChecks.checkAll(node.logs(), node.config().dataDirectory().endsWith(RESTORED));
@@ -240,6 +258,28 @@ final class ReleasedLogsTest
         {
             GraphsWriterChecks.checkAll(node.logs());
         }
+    }
+
+    private static void checkLogs(final NamedLogs logs) throws Exception
+    {
+        final Topic orders = Topics.on(logs).open("orders").get();
+        assertEquals(20, orders.group("billing").status().orElseThrow().lag());
+        assertEquals(40, orders.group("audit").status().orElseThrow().lag());
+        orders.producer(Codec.utf8()).send("key" + WRITTEN % 7, Integer.toString(WRITTEN)).get();
+        assertReads(orders, ConsumerOptions.noGroup(), 0);
+        assertReads(orders, ConsumerOptions.group("audit"), 20);
+        assertReads(orders, ConsumerOptions.group("billing"), 40);
+        checkStore(logs);
+        checkAppender(logs);
+    }
+
+    private static void checkProducers(final OrderedLog main, final NamedLogs logs) throws Exception
+    {
+        checkProducer(main);
+        checkProducer(logs.log("ledger"));
+        checkCustomers(Topics.on(logs).open("customers").get());
+        assertEquals(OptionalLong.of(1L << 30),
+            Compaction.chosen(logs.find("customers/1").get().orElseThrow().options()).retentionMaxBytes());
     }
 
     private static void checkProducer(final OrderedLog log) throws Exception

@@ -28,7 +28,6 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.Codec;
-import io.synod.LogProducer;
 import io.synod.Subscription;
 import io.synod.failure.Reason;
 import io.synod.node.SynodClient;
@@ -144,10 +143,6 @@ final class ReleasedSecuredClusterTest
 
     private void checkClients(final ReleasedMembers members) throws Exception
     {
-        try (LogProducer importer = members.node(0).openProducer("importer").get())
-        {
-            assertEquals(30, importer.lastNumber());
-        }
         checkKafkaClients(members);
 
         final SynodClient web = members.own(SynodClient.builder(members.node(0).members())
