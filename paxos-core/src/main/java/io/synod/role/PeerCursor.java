@@ -54,8 +54,8 @@ public final class PeerCursor
     private int gapCount;
     private long rewoundNs;
     /**
-     * Whether only one accept may be in flight. It is true from a timeout until the peer responds, so that a dead link
-     * costs little.
+     * Whether only one accept may be in flight. It is true from a timeout, or from a refusal by a link that is down,
+     * until the peer responds. A dead link then costs little.
      */
     private boolean isProbing;
     /**
@@ -210,6 +210,12 @@ public final class PeerCursor
             sentNs = nowNs;
             nextSlot++;
             sent++;
+        }
+        if (nextSlot == expectedSlot && nextSlot < slotLimit && times.isDown(peer, nowNs))
+        {
+            // The link refuses the first entry, so no timeout will start the probing. A peer that restarts drops all
+            // entries until it has checked its directory with this node, and the answer would queue behind them.
+            isProbing = true;
         }
         return sent;
     }

@@ -198,6 +198,36 @@ final class PeerCursorTest
         assertEquals(List.of("accept -> 1 3.0 slot 4 chain from 4 recoveryEnd 0 decided 3"), outbox.take());
     }
 
+    /** The peer went down before this leader sent anything, so no timeout has fired. */
+    @Test
+    void aLinkThatWasDownFromTheStartGetsOneAcceptUntilThePeerAnswers()
+    {
+        links.hear(1, 1, 0, 0);
+        propose(5);
+        outbox.room(0);
+        assertEquals(0, send(6 * LATE));
+
+        outbox.roomForAll();
+        assertEquals(1, send(6 * LATE + 1));
+        assertEquals(0, send(6 * LATE + 2));
+
+        links.hear(1, 1, 0, 6 * LATE + 3);
+        cursor.onAccepted(1, 6 * LATE + 3);
+        assertEquals(4, send(6 * LATE + 3));
+    }
+
+    @Test
+    void backPressureOnAGoodLinkDoesNotLimitTheStream()
+    {
+        links.hear(1, 1, 0, 0);
+        propose(5);
+        outbox.room(0);
+        assertEquals(0, send(1));
+
+        outbox.roomForAll();
+        assertEquals(5, send(2));
+    }
+
     @Test
     void probesBackOffWhileTheLinkIsGood()
     {

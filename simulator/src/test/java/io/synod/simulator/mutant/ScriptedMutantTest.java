@@ -80,6 +80,10 @@ final class ScriptedMutantTest
         "wasDown = isInDoubt;", "wasDown = false;")
         .and("return wasDown && !isDown && ", "return wasDown && isDown && !isDown && ");
 
+    private static final Mutant FLOODED_RESTART = Mutant.of(
+        "A peer that was down at the election gets a whole window when it starts", "13, B4", "role/PeerCursor.java",
+        "nextSlot < slotLimit && times.isDown(peer, nowNs)", "nextSlot < 0");
+
     private static final Mutant MISSING_BODY = Mutant.of(
         "A peer that has truncated a value is never sent its body", "V2", "role/PeerCursor.java",
         "needsBodies |= wanted == expectedSlot;", "");
@@ -128,7 +132,7 @@ final class ScriptedMutantTest
             MutantGroup.of(OverloadTest.class, IdleMutants.OF_OVERLOAD, 1),
             MutantGroup.of(JournalReserveTest.class, List.of(FullDiskMutants.GREEDY_PROMISES), 1),
             MutantGroup.of(InstalledSnapshotTest.class, List.of(RetentionMutants.UNMOVED_CHAIN), 1),
-            MutantGroup.of(PeerCursorScript.class, List.of(RETURNING_PEER, MISSING_BODY), 1),
+            MutantGroup.of(PeerCursorScript.class, List.of(RETURNING_PEER, FLOODED_RESTART, MISSING_BODY), 1),
             MutantGroup.of(BulkPacerTest.class, List.of(FLOODING_FILLS), 1),
             MutantGroup.of(StreamSharesTest.class, UNFAIR_STREAMS, 1));
     }
