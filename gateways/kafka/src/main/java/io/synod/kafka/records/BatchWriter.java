@@ -49,7 +49,7 @@ final class BatchWriter
     /** The position of the epoch in a record number: see {@link #baseOf}. */
     private static final int EPOCH_SHIFT = 44;
 
-    private record Write(Batch batch, long maxLength, CompletableFuture<Long> offset)
+    private record Write(Batch batch, long maxLength, boolean isFirst, CompletableFuture<Long> offset)
     {
     }
 
@@ -65,6 +65,7 @@ final class BatchWriter
     private long nextNumber;
     private int appendsInFlight;
     private boolean isLongInFlight;
+    private boolean isUsed;
     private long progressNs = System.nanoTime();
     private Throwable end;
 
@@ -255,7 +256,8 @@ final class BatchWriter
         {
             progressNs = System.nanoTime();
         }
-        final Write write = new Write(batch, maxLength, new CompletableFuture<>());
+        final Write write = new Write(batch, maxLength, !isUsed, new CompletableFuture<>());
+        isUsed = true;
         unfinished.add(write.offset);
         waiting.add(write);
         sendWaiting();
@@ -268,18 +270,22 @@ final class BatchWriter
         {
             final Write write = waiting.remove();
             final long number = firstNumberOf(write.batch);
-            if (number > nextNumber || number <= producer.lastNumberBeforeEpoch())
+            if (number > nextNumber && !write.isFirst)
+            {
+                // Another gateway may have filled the gap since this writer asked the log. The resent batch gets a new
+                // writer once this one is idle.
+                reject(write, Errors.NOT_ENOUGH_REPLICAS.exception("the batch may leave a gap, and must be resent"));
+            }
+            else if (number > nextNumber || number <= producer.lastNumberBeforeEpoch())
             {
                 // The batch leaves a gap, or precedes the one with which the producer started. The log would take the
                 // latter for a duplicate.
-                unfinished.remove(write.offset);
-                write.offset.completeExceptionally(
+                reject(write,
                     (nextNumber == 1 ? Errors.UNKNOWN_PRODUCER_ID : Errors.OUT_OF_ORDER_SEQUENCE_NUMBER).exception());
             }
             else if (LongBatches.isTooLong(write.batch, number, nextNumber, write.maxLength))
             {
-                unfinished.remove(write.offset);
-                write.offset.completeExceptionally(Errors.MESSAGE_TOO_LARGE.exception("the batch cannot be stored " +
+                reject(write, Errors.MESSAGE_TOO_LARGE.exception("the batch cannot be stored " +
                     "atomically, because it takes more than " + write.maxLength + " bytes: send smaller batches, " +
                     "or raise the topic's max.message.bytes above that to have them stored in parts"));
             }
@@ -288,6 +294,12 @@ final class BatchWriter
                 send(write, number);
             }
         }
+    }
+
+    private void reject(final Write write, final Throwable error)
+    {
+        unfinished.remove(write.offset);
+        write.offset.completeExceptionally(error);
     }
 
     private long firstNumberOf(final Batch batch)

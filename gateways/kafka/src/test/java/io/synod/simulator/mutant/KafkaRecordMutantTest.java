@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 import io.synod.kafka.cluster.LeadingPartsTest;
+import io.synod.kafka.records.GapsTest;
 import io.synod.kafka.records.InterruptionsTest;
 import io.synod.kafka.records.LongBatchesTest;
 import io.synod.kafka.records.TimeLookupTest;
@@ -44,6 +45,9 @@ class KafkaRecordMutantTest
     private static final List<Mutant> OF_PRODUCERS = List.of(
         Mutant.of("A later batch starts an unknown producer", RULE, WRITER, "if (isOldest)", "if (epoch >= 0)"),
         Mutant.of("A later batch starts a producer that has just expired", RULE, WRITER, "(isOldest && ", "("));
+    private static final List<Mutant> OF_GAPS = List.of(
+        Mutant.of("A busy writer trusts its next number", RULE, WRITER, "isUsed = true;", ""),
+        Mutant.of("A gap is never final", RULE, WRITER, " && !write.isFirst", ""));
 
     private static final List<Mutant> OF_STARTS = List.of(
         Mutant.of("A partition starts at a cut record", LARGE, PARTS, "start = sequence + 1;", "start = sequence;"),
@@ -61,7 +65,7 @@ class KafkaRecordMutantTest
     {
         return MutantSuite.of(getClass(), MutantGroup.of(LongBatchesTest.class, MUTANTS, 1),
             MutantGroup.of(InterruptionsTest.class, OF_RESENDS, 1),
-            MutantGroup.of(UnknownProducersTest.class, OF_PRODUCERS, 1),
+            MutantGroup.of(UnknownProducersTest.class, OF_PRODUCERS, 1), MutantGroup.of(GapsTest.class, OF_GAPS, 1),
             MutantGroup.of(LeadingPartsTest.class, OF_STARTS, 1), MutantGroup.of(TimeLookupTest.class, OF_SEARCHES, 1));
     }
 }
