@@ -73,7 +73,7 @@ final class ReplicaKeeper
             }
             return isWanted;
         }
-        if (local != null && hasMovedAway(entry, local, isWanted))
+        if (local != null && (hasMovedAway(entry, local, isWanted) || isDisplaced(entry, local)))
         {
             replicas.delete(entry.id());
             return true;
@@ -116,6 +116,15 @@ final class ReplicaKeeper
     {
         return !MemberSet.contains(entry.actual().members(), nodeId) &&
             (local.isAdmitted() ? local.membership().epoch() <= entry.actual().epoch() : !isWanted);
+    }
+
+    /**
+     * Whether the log has given this replica's place to another incarnation, which can only be a deleted one. The entry
+     * still lists this node, so it does not show that the replica must join again.
+     */
+    private static boolean isDisplaced(final CatalogEntry entry, final Replicas.Local local)
+    {
+        return local.isRemoved() && local.membership().epoch() < entry.actual().epoch();
     }
 
     /**

@@ -62,6 +62,19 @@ final class ReplicaKeeperTest implements Replicas
     }
 
     @Test
+    void aLearnerThatHasLostItsPlaceToAnotherIncarnationJoinsAgain()
+    {
+        final Local removed = new Local(false, true, 0, new LogMembership(14, 0b110, 1), false, 0, "replaced", true);
+        locals.put(2, removed);
+        keep(2, 14, 0);
+        assertEquals(removed, locals.get(2), "the catalog has yet to record the change");
+
+        keep(2, 15, 0);
+        keep(2, 15, 0);
+        assertEquals(JOINING, locals.get(2));
+    }
+
+    @Test
     void anEmptyNodeReportsAllItsLogsButJoinsOnlyAFewAtATime()
     {
         IntStream.range(2, 102).forEach(id -> keep(id, 1, 0));
@@ -128,7 +141,7 @@ final class ReplicaKeeperTest implements Replicas
     @Override
     public void delete(final int id)
     {
-        throw new AssertionError("a member's replica is deleted");
+        assertTrue(locals.remove(id).isRemoved(), "a member's replica is deleted");
     }
 
     @Override

@@ -17,19 +17,29 @@ final class Applicants
     /** An applicant that has been silent for this long is considered gone. */
     private static final long SILENCE_NS = 3_000_000_000L;
 
+    /** Requests that keep arriving for this long are not just the delayed ones of an applicant that is gone. */
+    private static final long PERSISTENCE_NS = 1_000_000_000L;
+
     private final long[] digests = new long[Long.SIZE];
     private final String[] addresses = new String[Long.SIZE];
+    private final long[] firstHeardNs = new long[Long.SIZE];
     private final long[] heardNs = new long[Long.SIZE];
     private final long[] sinceNs = new long[Long.SIZE];
     private final LongHashSet admitted = new LongHashSet();
 
-    /** Remembers the incarnations of a membership, so that {@link #isReplaced} knows them later. */
+    /**
+     * Remembers the incarnations of a membership, so that {@link #isReplaced} knows them later. A new incarnation voids
+     * another one's request for the same id, because that is probably its predecessor.
+     */
     void onMembership(final CurrentMembership membership)
     {
         final long members = membership.get().members();
         for (int id = MemberSet.first(members); id != MemberSet.NOBODY; id = MemberSet.next(members, id))
         {
-            admitted.add(membership.digest(id));
+            if (admitted.add(membership.digest(id)) && digests[id] != membership.digest(id))
+            {
+                addresses[id] = null;
+            }
         }
     }
 
@@ -43,6 +53,7 @@ final class Applicants
     {
         if (!isThere(id, nowNs) || digests[id] != digest)
         {
+            firstHeardNs[id] = nowNs;
             sinceNs[id] = nowNs;
         }
         digests[id] = digest;
@@ -65,6 +76,12 @@ final class Applicants
         {
             return false;
         }
+    }
+
+    /** Whether an applicant that {@linkplain #isThere is there} has repeated its request for a while. */
+    boolean hasPersisted(final int id)
+    {
+        return heardNs[id] - firstHeardNs[id] >= PERSISTENCE_NS;
     }
 
     /** How long an applicant has been waiting, since its first request or since {@link #restartWait}. */

@@ -502,6 +502,11 @@ public final class MembershipManager implements Admissions, HelloInbox
             // Already admitted: it sends join requests only to find the leader.
             return table.isLearner(id) ? Proposal.NO_CHANGE : Proposal.NO_APPLICANT;
         }
+        if (isNamed && table.isLearner(id) && !applicants.hasPersisted(id))
+        {
+            // The catalog may still list the learner as an applicant, and the request may be a deleted replica's.
+            return Proposal.NO_APPLICANT;
+        }
         table.learn(id, isNextVoter);
         table.set(id, applicants.digest(id), applicants.address(id));
         return propose(table, id);

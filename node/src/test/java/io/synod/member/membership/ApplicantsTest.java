@@ -12,6 +12,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class ApplicantsTest
 {
+    private static final long SECOND_NS = 1_000_000_000L;
+
     private final Applicants applicants = new Applicants();
 
     private CurrentMembership admit(final int epoch, final long learnerDigest)
@@ -39,5 +41,34 @@ class ApplicantsTest
         assertFalse(applicants.isReplaced(1, 13, latest), "the member");
         assertFalse(applicants.isReplaced(1, 14, latest), "a new directory");
         assertFalse(applicants.isReplaced(2, 11, latest), "no member: it must be told that it was removed");
+    }
+
+    @Test
+    void anAdmissionVoidsOnlyTheEarlierRequestOfAnotherIncarnation()
+    {
+        applicants.onApplication(1, 11, "b:1", 0);
+        admit(2, 12);
+        assertFalse(applicants.isThere(1, 0));
+
+        applicants.onApplication(1, 13, "b:1", 0);
+        admit(3, 12);
+        assertTrue(applicants.isThere(1, 0), "the learner is not new");
+        admit(4, 13);
+        assertTrue(applicants.isThere(1, 0), "the request is the learner's own");
+    }
+
+    @Test
+    void delayedRequestsThatArriveTogetherDoNotCountAsPersistent()
+    {
+        applicants.onApplication(1, 11, "b:1", 0);
+        admit(2, 12);
+        applicants.onApplication(1, 11, "b:1", SECOND_NS);
+        applicants.onApplication(1, 11, "b:1", SECOND_NS + 1);
+        assertFalse(applicants.hasPersisted(1));
+
+        applicants.onApplication(1, 13, "b:1", 2 * SECOND_NS);
+        assertFalse(applicants.hasPersisted(1), "another applicant");
+        applicants.onApplication(1, 13, "b:1", 3 * SECOND_NS);
+        assertTrue(applicants.hasPersisted(1));
     }
 }

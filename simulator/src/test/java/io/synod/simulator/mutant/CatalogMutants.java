@@ -7,10 +7,10 @@ import java.util.List;
  * Mistakes in the rules of {@code docs/internals/catalog.md}. For {@link io.synod.simulator.CatalogRun}.
  * <p>
  * Not here, because seeds reach them too seldom: a founder that has missed the formation and never joins, an outdated
- * entry that deletes a new voter ({@code ReplicaKeeperTest}), a deleted replica's late request to join
- * ({@code ApplicantsTest}), a repeated drop that hits a later log, an outdated placement ({@code CatalogTest}), a
- * demotion that strands a lagging voter ({@code ChangeMembershipTest}), and a wiped node whose pulses revive its lost
- * replica ({@code PulsesTest}).
+ * entry that deletes a new voter, a displaced learner that never joins again ({@code ReplicaKeeperTest}), a deleted
+ * replica's late request to join ({@code ApplicantsTest}), a repeated drop that hits a later log, an outdated placement
+ * ({@code CatalogTest}), a demotion that strands a lagging voter ({@code ChangeMembershipTest}), and a wiped node whose
+ * pulses revive its lost replica ({@code PulsesTest}).
  */
 final class CatalogMutants
 {
