@@ -165,7 +165,8 @@ final class ReleaseGateTest
         assertPrinted("paxos-core/src/main/.*");
         assertPrinted("testkit/src/main/.*");
         assertPrinted("gateways/kafka/src/test/resources/.*");
-        assertEquals(List.of(), output.lines().filter(file -> file.matches(".*[.]md|node/src/test/.*")).toList());
+        assertEquals(List.of(), output.lines()
+            .filter(file -> file.matches(".*[.]md|node/src/test/.*|simulator/src/test/.*Mutants[.]java")).toList());
     }
 
     @Test
