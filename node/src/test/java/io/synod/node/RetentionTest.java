@@ -125,7 +125,8 @@ final class RetentionTest
     {
         try (Subscription subscription = node.subscribe(1, (sequence, timeNs, session, buffer, offset, length) -> {}))
         {
-            subscription.poll(1);
+            // An empty poll proves nothing: a member reports its decided sequence just before readers can see it.
+            TestCluster.await("the first command", () -> subscription.poll(1) > 0);
             return 1;
         }
         catch (final LogTruncatedException gone)
