@@ -17,6 +17,8 @@ public final class LogStateCheck
     private static final int LAST_REQUEST_OFFSET = 8;
     private static final int COUNT_OFFSET = 24;
     private static final int POSITION_HEAD_LENGTH = Long.BYTES + SubscriptionDescriptor.HEADER_LENGTH;
+    /** Request ids and sequences are below this, because stored runs use the two highest bits. */
+    private static final long NUMBER_LIMIT = 1L << 62;
 
     private LogStateCheck()
     {
@@ -31,14 +33,50 @@ public final class LogStateCheck
             final long sessionId = copy.getLong((int)at, LITTLE_ENDIAN);
             final long lastRequestId = copy.getLong((int)at + LAST_REQUEST_OFFSET, LITTLE_ENDIAN);
             final int count = copy.getInt((int)at + COUNT_OFFSET, LITTLE_ENDIAN);
-            if (sessionId <= 0 || lastRequestId < 0 || lastRequestId == Long.MAX_VALUE || count < 0)
+            final long first = at + SESSION_HEAD_LENGTH;
+            final long end = first + (long)count * Long.BYTES;
+            if (sessionId <= 0 || !sessionIds.add(sessionId) || lastRequestId < 0 || lastRequestId >= NUMBER_LIMIT ||
+                count < 0 || end > copy.capacity() || !areSequences(copy, (int)first, (int)end, lastRequestId))
             {
                 return false;
             }
-            sessionIds.add(sessionId);
-            at += SESSION_HEAD_LENGTH + (long)count * Long.BYTES;
+            at = end;
         }
         return areProducers(copy, at, sessionIds);
+    }
+
+    private static boolean areSequences(
+        final DirectBuffer copy, final int first, final int end, final long lastRequestId)
+    {
+        final int extrasEnd = SessionsCopy.endOfExtras(copy, first, end);
+        for (int at = extrasEnd; at < end; at += Long.BYTES)
+        {
+            if (copy.getLong(at, LITTLE_ENDIAN) >= NUMBER_LIMIT)
+            {
+                return false;
+            }
+        }
+        return (end - extrasEnd) / Long.BYTES <= lastRequestId &&
+            (extrasEnd - first <= Long.BYTES || areRuns(copy, first, extrasEnd - Long.BYTES, lastRequestId));
+    }
+
+    /** Whether a request id and the cells of {@link SequenceRuns} behind it end at a session's last request. */
+    private static boolean areRuns(final DirectBuffer copy, final int first, final int end, final long lastRequestId)
+    {
+        long requestId = SessionsCopy.withoutMark(copy, first) - 1;
+        long previousCell = 0;
+        for (int at = first + Long.BYTES; at < end; at += Long.BYTES)
+        {
+            final long cell = SessionsCopy.withoutMark(copy, at);
+            final boolean isLength = cell < -1 && previousCell > 0 && previousCell - cell <= NUMBER_LIMIT;
+            if (cell <= 0 && !isLength || requestId < 0 || requestId >= lastRequestId)
+            {
+                return false;
+            }
+            requestId += isLength ? -cell - 1 : 1;
+            previousCell = cell;
+        }
+        return requestId == lastRequestId;
     }
 
     /** Checks the producers that follow the sessions. A producer's session must be open, and must not be shared. */

@@ -134,10 +134,15 @@ public final class SessionsCopy
         return table.ownerAt(bucket) >>> Integer.SIZE;
     }
 
-    /** Whether a stored sequence is really a part of the runs, or the upper half of the session's owner. */
-    private static boolean isExtra(final long sequence)
+    /** Skips the stored sequences that are really a part of the runs, or the upper half of the session's owner. */
+    static int endOfExtras(final DirectBuffer from, final int first, final int end)
     {
-        return sequence < 0;
+        int at = first;
+        while (at < end && from.getLong(at, LITTLE_ENDIAN) < 0)
+        {
+            at += Long.BYTES;
+        }
+        return at;
     }
 
     private void put(final long value)
@@ -156,11 +161,7 @@ public final class SessionsCopy
             final long countAndOwner = from.getLong(at + 24, LITTLE_ENDIAN);
             final int first = at + HEAD_LENGTH;
             final int end = first + (int)countAndOwner * Long.BYTES;
-            int extrasEnd = first;
-            while (extrasEnd < end && isExtra(from.getLong(extrasEnd, LITTLE_ENDIAN)))
-            {
-                extrasEnd += Long.BYTES;
-            }
+            final int extrasEnd = endOfExtras(from, first, end);
             final long upperOwner = extrasEnd == first ? 0 : from.getLong(extrasEnd - Long.BYTES, LITTLE_ENDIAN);
             final SequenceRuns runs = into.restore(from.getLong(at, LITTLE_ENDIAN),
                 from.getLong(at + 16, LITTLE_ENDIAN), upperOwner << Integer.SIZE | countAndOwner >>> Integer.SIZE);
@@ -200,7 +201,7 @@ public final class SessionsCopy
     }
 
     /** Reads a number whose sign bit was set. The next bit has its real sign. */
-    private static long withoutMark(final DirectBuffer from, final int at)
+    static long withoutMark(final DirectBuffer from, final int at)
     {
         return from.getLong(at, LITTLE_ENDIAN) << 1 >> 1;
     }

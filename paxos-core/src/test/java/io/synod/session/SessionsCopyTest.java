@@ -45,6 +45,7 @@ final class SessionsCopyTest
             }
             change(random.nextInt(5));
 
+            assertTrue(LogStateCheck.areSessions(copy.buffer()));
             final SessionTable after = new SessionTable(MAX_SESSIONS, REMEMBERED);
             after.load(copy.buffer());
             assertSame(before, after);
@@ -68,6 +69,7 @@ final class SessionsCopyTest
             changeBoth(full, growing, random.nextInt(200));
             assertTrue(copy.step());
 
+            assertTrue(LogStateCheck.areSessions(copy.buffer()));
             final SessionTable after = SessionTable.growing(MAX_SESSIONS, 64);
             after.load(copy.buffer());
             assertSame(before, after);

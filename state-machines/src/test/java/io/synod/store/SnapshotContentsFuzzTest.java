@@ -28,8 +28,10 @@ import io.synod.machine.SkipList;
 import io.synod.protocol.MembershipDescriptor;
 import io.synod.retention.SnapshotSections;
 import io.synod.session.LogState;
+import io.synod.session.LogStateCheck;
 import io.synod.session.SavedPositions;
 import io.synod.session.SessionTable;
+import io.synod.session.SessionsCopy;
 import io.synod.snapshot.SnapshotHead;
 import io.synod.snapshot.SnapshotReader;
 import io.synod.snapshot.SnapshotStore;
@@ -74,6 +76,7 @@ class SnapshotContentsFuzzTest extends FuzzTarget
             .putInt(1).putLong(7).putInt(1).putInt(20).putLong(1).putLong(1).putInt(-1).array())));
         seeds.add(Messages.tagged(SnapshotSections.SESSIONS, littleEndian(80)
             .putLong(1).putLong(2).putLong(9).putLong(2).putLong(5).putLong(6).putLong(3).array()));
+        seeds.add(Messages.tagged(SnapshotSections.SESSIONS, sessionWithRuns()));
         seeds.add(Messages.tagged(SnapshotSections.POSITIONS, positions()));
         seeds.add(Messages.tagged(SnapshotSections.MEMBERSHIP, membership()));
         return seeds;
@@ -97,12 +100,36 @@ class SnapshotContentsFuzzTest extends FuzzTarget
         return bytes.toByteArray();
     }
 
+    private static byte[] sessionWithRuns()
+    {
+        final SessionTable sessions = new SessionTable(MAX_SESSIONS, 4);
+        sessions.onEntry(Entries.sessionOpen(1, 256));
+        sessions.onCommands(1, 1, 101, 50, 0);
+        sessions.onCommand(1, 51, 900, 0);
+        return bytesOf(copyOf(sessions));
+    }
+
+    private static DirectBuffer copyOf(final SessionTable sessions)
+    {
+        final SessionsCopy copy = sessions.startCopy();
+        boolean isComplete = false;
+        while (!isComplete)
+        {
+            isComplete = copy.step();
+        }
+        return copy.buffer();
+    }
+
     private static byte[] positions()
     {
         final SavedPositions positions = new SavedPositions();
         positions.onEntry(Entries.subscription(2, 256, 9, "billing", 5));
         positions.onEntry(Entries.subscription(3, 256, 9, "audit", 2));
-        final DirectBuffer copy = positions.copy();
+        return bytesOf(positions.copy());
+    }
+
+    private static byte[] bytesOf(final DirectBuffer copy)
+    {
         final byte[] bytes = new byte[copy.capacity()];
         copy.getBytes(0, bytes);
         return bytes;
@@ -177,8 +204,12 @@ class SnapshotContentsFuzzTest extends FuzzTarget
     /** Does what a replica does with the state of a snapshot. */
     private static void load(final LogState state)
     {
-        new SessionTable(MAX_SESSIONS, 4).load(state.sessions());
-        new SavedPositions().load(state.positions());
+        final SessionTable sessions = new SessionTable(MAX_SESSIONS, 4);
+        sessions.load(state.sessions());
+        assertTrue(LogStateCheck.areSessions(copyOf(sessions)), "the next snapshot has malformed sessions");
+        final SavedPositions positions = new SavedPositions();
+        positions.load(state.positions());
+        assertTrue(LogStateCheck.arePositions(positions.copy()), "the next snapshot has malformed positions");
         final DirectBuffer members = state.membership();
         assertTrue(members.capacity() == 0 || MembershipDescriptor.isWellFormed(members, 0, members.capacity()));
     }
