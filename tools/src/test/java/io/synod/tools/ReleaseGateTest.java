@@ -142,6 +142,34 @@ final class ReleaseGateTest
     }
 
     @Test
+    void anotherMachineImportsOnlyThePassesThatStillHold() throws Exception
+    {
+        assertRun(".ci/release", 0, "first", "soak-a", "soak-b");
+        assertRun(".ci/release --export > ../passes && rm -r ../state", 0);
+        Files.createFile(repository.resolve("soak"));
+        commit();
+
+        assertRun(".ci/release --table | .ci/release --import", 2);
+        assertRun(".ci/release --import < ../passes", 0);
+
+        assertPrinted("soak-a: not imported, because it passed on other files");
+        assertRun(".ci/release", 0, "soak-a", "soak-b");
+        assertPrinted("1 ran on .*, imported");
+    }
+
+    @Test
+    void anImportedPassDoesNotHideAFailedSeed() throws Exception
+    {
+        assertRun(".ci/release first && .ci/release --export > ../passes && rm -r ../state", 0, "first");
+        Files.writeString(directory.resolve("first"), "exit 1");
+        assertRun(".ci/release first", 1, "first");
+
+        assertRun(".ci/release --import < ../passes", 0);
+
+        assertRun(".ci/release first", 1, "first");
+    }
+
+    @Test
     void eachTestClassOfThisRepositoryHasOneStepOnJdk17() throws Exception
     {
         repository = SourceTree.root();
