@@ -246,8 +246,8 @@ final class ClusterBackup implements AutoCloseable
         final boolean lacksLeader = end == null && !state.hasLeader();
         final boolean wasStale = mayBeStale;
         mayBeStale |= lacksLeader;
-        final LogCopier.Copy copy =
-            new LogCopier(holds.sourceOf(log), messages, isStopped).copy(log, state, end == null ? 0 : end, output);
+        final LogCopier.Copy copy = new LogCopier(settings.from, holds.sourceOf(log), messages, isStopped)
+            .copy(log, state, end == null ? 0 : end, output);
         holds.release(log);
         survey.refuseIfStopped();
         if (copy.summary() == null)

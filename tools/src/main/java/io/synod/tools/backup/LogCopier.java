@@ -16,9 +16,10 @@ import io.synod.protocol.MemberSet;
 /**
  * Copies a log from the first of its replicas that can supply it.
  *
- * @param preferred the only member to ask for the main log, and the first to ask for other logs; null for any.
+ * @param mainSource the only member to ask for the main log; null for any.
+ * @param first      the member to ask first; null for any.
  */
-record LogCopier(Integer preferred, Consumer<String> messages, BooleanSupplier isStopped)
+record LogCopier(Integer mainSource, Integer first, Consumer<String> messages, BooleanSupplier isStopped)
 {
     /**
      * How many times each member is asked. A first request may fail because the member is busy or is truncating its
@@ -41,6 +42,13 @@ record LogCopier(Integer preferred, Consumer<String> messages, BooleanSupplier i
         }
     }
 
+    /** The members to ask, in order. */
+    List<Integer> sources(final int logId, final SourceState state)
+    {
+        return state.candidates().stream().filter(id -> logId != 0 || mainSource == null || mainSource.equals(id))
+            .sorted(Comparator.comparing(id -> !id.equals(first))).toList();
+    }
+
     /**
      * Copies a log, at least up to {@code leastSequence} and up to the end that {@code state} reports.
      *
@@ -49,13 +57,11 @@ record LogCopier(Integer preferred, Consumer<String> messages, BooleanSupplier i
     Copy copy(final SourceLog log, final SourceState state, final long leastSequence, final SetOutput output)
         throws IOException
     {
-        final List<Integer> order = state.candidates().stream()
-            .filter(id -> log.id() != 0 || preferred == null || preferred.equals(id))
-            .sorted(Comparator.comparing(id -> !id.equals(preferred))).toList();
+        final List<Integer> order = sources(log.id(), state);
         if (order.isEmpty())
         {
             return Copy.refused(state.failure() != null ? String.valueOf(state.failure().getMessage()) :
-                state.statuses().isEmpty() ? "no replica responds" : "member " + preferred + " does not respond");
+                state.statuses().isEmpty() ? "no replica responds" : "member " + mainSource + " does not respond");
         }
         String refusal = "the backup was interrupted";
         try (BackupClient client = log.copiers().get(); BackupWriter writer = output.open(log.id()))

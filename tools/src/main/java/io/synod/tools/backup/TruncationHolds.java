@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.backup;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import io.synod.client.aeron.LogRoute;
 import io.synod.client.backup.BackupClient;
@@ -16,13 +20,16 @@ import io.synod.support.Daemon;
 import io.synod.topics.transactional.TransactionKeys;
 
 /**
- * Keeps the partitions with transactions from being truncated beyond the cut before their turn comes. Compaction and
- * Kafka Streams would do that within seconds. One member holds each log, for as long as a thread of this class keeps
- * the connection alive, so a backup that is killed leaves nothing behind. The backup still checks each copy against the
- * cut, so a hold that fails is ignored.
+ * Keeps the logs that must end at the cut from being truncated beyond it before their turn comes. A busy state machine,
+ * compaction and Kafka Streams would do that within seconds. One member holds each log, for as long as a thread of this
+ * class keeps the connection alive, so a backup that is killed leaves nothing behind. The backup still checks each copy
+ * against the cut, so a hold that fails is ignored.
  */
 final class TruncationHolds implements AutoCloseable
 {
+    /** The most holds for logs without transactions. Each takes 64 KiB of a member's heap, and a file descriptor. */
+    static final int MAX_OTHER_LOGS = 256;
+
     private static final long POLL_MS = 20;
 
     private record Hold(int member, BackupClient client)
@@ -42,11 +49,23 @@ final class TruncationHolds implements AutoCloseable
         this.preferred = preferred;
     }
 
-    /** Holds those logs that have transactions and no hold yet. Returns once all are confirmed, or at the timeout. */
+    /** Returns the logs to hold: all that have transactions, and the longest of the others that depend on the cut. */
+    static List<SourceLog> select(final List<SourceLog> logs, final Function<SourceLog, SourceState> states)
+    {
+        if (!BackupCut.isNeededBy(logs) && !TransactionCut.isNeededBy(logs))
+        {
+            return List.of();
+        }
+        final Predicate<SourceLog> hasTransactions = log -> TransactionKeys.hasTransactions(log.options());
+        final Stream<SourceLog> others = logs.stream().filter(hasTransactions.negate().and(SourceLog::dependsOnCut))
+            .sorted(Comparator.comparingLong(log -> -states.apply(log).leastSlot())).limit(MAX_OTHER_LOGS);
+        return Stream.concat(logs.stream().filter(hasTransactions), others).toList();
+    }
+
+    /** Holds the {@linkplain #select selected} logs. Returns once all holds are confirmed, or at the timeout. */
     void take(final List<SourceLog> logs, final SourceSurvey survey) throws InterruptedException
     {
-        logs.stream().filter(log -> TransactionKeys.hasTransactions(log.options()))
-            .forEach(log -> request(log, survey.stateOf(log).candidates()));
+        select(logs, survey::stateOf).forEach(log -> request(log, survey.stateOf(log).holders()));
         final BooleanSupplier timeout = survey.timeout();
         while (!poll() && !timeout.getAsBoolean())
         {

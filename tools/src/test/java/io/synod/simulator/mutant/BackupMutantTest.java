@@ -25,7 +25,9 @@ final class BackupMutantTest
         Mutant.of("Offsets are copied after their partitions", BACKUP, "tools/backup/SourceLog.java",
             "mayContainPositions ? POSITIONS : RECORDS", "mayContainPositions ? RECORDS : POSITIONS"),
         Mutant.of("A copy may lack what a new leader has only accepted", BACKUP, "tools/backup/SourceState.java",
-            "leader -> leader.acceptedThrough", "leader -> leader.decidedThrough"));
+            "leader -> leader.acceptedThrough", "leader -> leader.decidedThrough"),
+        Mutant.of("Only partitions with transactions are held", RESTORE, "tools/backup/TruncationHolds.java",
+            ".limit(MAX_OTHER_LOGS)", ".limit(0)"));
 
     private static final List<Mutant> ALL_LOGS = List.of(
         Mutant.of("A log that cannot be copied is left out silently", BACKUP, "tools/backup/ClusterBackup.java",
