@@ -33,7 +33,9 @@ final class CarelessApplicationTest
             System.currentTimeMillis() : 1);
         System.out.println("careless application: -Dsynod.seed=" + seed + ", " + ROUNDS + " rounds");
         final JavaProcess child = new JavaProcess("the application", directory.resolve("output"));
-        child.start(JavaProcess.small(List.of("-Xmx128m", "-XX:+ExitOnOutOfMemoryError"), CarelessApplication.class,
+        // With credentials, a flood must be encrypted, and only C2 uses the CPU's instructions for that.
+        final List<String> options = List.of("-Xmx128m", "-XX:+ExitOnOutOfMemoryError", "-XX:TieredStopAtLevel=4");
+        child.start(JavaProcess.small(options, CarelessApplication.class,
             directory.resolve("members").toString(), Long.toString(seed), Integer.toString(ROUNDS)));
         try
         {
