@@ -72,7 +72,7 @@
 
     <properties>
         <!-- The version of everything here. Change it with .ci/set-version. -->
-        <revision>1.1.0</revision>
+        <revision>2.0.0-SNAPSHOT</revision>
         <!-- Where the project lives, for the poms that are published. It has no public address yet: this one belongs to
              nobody, by RFC 2606, and the profile "sign" refuses it. -->
         <synod.home>https://synod.invalid/synod</synod.home>

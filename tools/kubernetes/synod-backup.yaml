@@ -40,7 +40,7 @@ spec:
             seccompProfile: {type: RuntimeDefault}
           containers:
             - name: backup
-              image: synod:1.1.0
+              image: synod:2.0.0
               args: [backup, --config, /etc/synod/config/synod.properties, --keep, "14", /backups]
               env:
                 - {name: SYNOD_JAVA_OPTS, value: -Xmx256m}

@@ -17,7 +17,7 @@ spec:
     seccompProfile: {type: RuntimeDefault}
   containers:
     - name: maintenance
-      image: synod:1.1.0
+      image: synod:2.0.0
       command: [sleep, infinity]
       resources:
         requests: {cpu: 100m, memory: 1Gi}

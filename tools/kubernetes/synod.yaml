@@ -95,7 +95,7 @@ spec:
             matchLabels: {app: synod}
       containers:
         - name: synod
-          image: synod:1.1.0
+          image: synod:2.0.0
           args:
             - node
             - --service
