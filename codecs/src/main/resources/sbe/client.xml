@@ -13,7 +13,7 @@
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.synod.codecs.client"
                    id="102"
-                   version="6"
+                   version="7"
                    semanticVersion="0.1"
                    description="What clients and members say to each other"
                    byteOrder="littleEndian"

@@ -20,11 +20,12 @@
     Version 5 adds Clock and StateSample.
     Version 6 adds NodeState, and firstSlotKept to Heartbeat.
     Version 7 adds HistoryQuery, HistoryReport, OwnVote and Diverged.
+    Version 8 tells peers that the sender can apply the entries and read the snapshots of 2.0.0.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.synod.codecs.peer"
                    id="101"
-                   version="7"
+                   version="8"
                    semanticVersion="0.1"
                    description="What members say to each other"
                    byteOrder="littleEndian"

@@ -222,10 +222,10 @@ public final class PeerGateTest
     void theLevelIsTheLastVersionOfTheOldestMemberAlsoWhileThatIsDown()
     {
         final GateNodes nodes = running();
-        assertEquals(FeatureLevel.RELEASE_1_1, nodes.level(0).get());
+        assertEquals(FeatureLevel.RELEASE_2_0, nodes.level(0).get());
         nodes.crash(0, 1, 2);
         nodes.start(0);
-        assertEquals(FeatureLevel.RELEASE_1_1, nodes.level(0).get());
+        assertEquals(FeatureLevel.RELEASE_2_0, nodes.level(0).get());
 
         nodes.start(2).oldVersion = FeatureLevel.RELEASE_1_0;
         nodes.runSeconds(1);

@@ -76,14 +76,21 @@ class FirstVersionTest
         isReadAsToday(message, "version6");
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void messageOfVersion7IsReadAsToday(final Message message) throws IOException
+    {
+        isReadAsToday(message, "version7");
+    }
+
     @Test
     void theLowestVersionIsZeroUntilEveryPeerWasHeard() throws IOException
     {
         final long both = 1L << Frames.SENDER | 1L << Frames.RECEIVER;
-        assertEquals(7, adapter.lowestVersion(1L << Frames.RECEIVER), "a single member");
+        assertEquals(8, adapter.lowestVersion(1L << Frames.RECEIVER), "a single member");
         assertEquals(0, adapter.lowestVersion(both));
         Frames.deliver(adapter, Message.HEARTBEAT.frame());
-        assertEquals(7, adapter.lowestVersion(both));
+        assertEquals(8, adapter.lowestVersion(both));
         assertEquals(0, adapter.lowestVersion(both | 1L << 63));
         Frames.deliver(adapter, GoldenFile.read(Message.HEARTBEAT, "version2"));
         assertEquals(2, adapter.lowestVersion(both));

@@ -16,6 +16,7 @@ public final class FeatureLevel
 
     public static final int RELEASE_1_0 = 6;
     public static final int RELEASE_1_1 = 7;
+    public static final int RELEASE_2_0 = 8;
 
     /**
      * The floor follows the members up to this version, because its features are used without notice. It rises further

@@ -75,9 +75,20 @@ class ClientFirstVersionTest
         isReadAsToday(message, 5);
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void messageOfVersion6IsReadAsToday(final ClientMessage message) throws IOException
+    {
+        isReadAsToday(message, 6);
+    }
+
     /** What an earlier version does not say is empty, or 0. */
     private static String asOf(final int version, final String today)
     {
+        if (version == 6)
+        {
+            return today;
+        }
         final String narrow = today.replaceFirst("wideWindow=[0-9]+", "wideWindow=0")
             .replaceAll("(knowsFilters|takesSubjects)=true", "$1=false");
         if (version == 5)

@@ -15,7 +15,7 @@ final class ClientFrames
     static final int HEADER_LENGTH = 40;
     static final int MEMBER = 2;
     /** Of the schema. */
-    static final int VERSION = 6;
+    static final int VERSION = 7;
     static final long CONNECTION = 0x0102_0304_0506_0708L;
     static final ClientIdentity IDENTITY = new ClientIdentity(0x5359_4E4F_4400_0001L, 7);
 
