@@ -27,6 +27,9 @@ public interface LocalMember
     /** Returns the keys that this member last loaded from its key file; empty if it has no key file. */
     Optional<ClusterKeys> keys();
 
+    /** Whether the option {@code open} lets this member and its gateways serve the network without credentials. */
+    boolean isOpen();
+
     /** The time in milliseconds since 1970: this member's clock, or the majority's time if that clock is wrong. */
     long currentTimeMs();
 

@@ -172,6 +172,12 @@ public final class NodeBuilder
         return option(NodeOptions.KEYS.name(), Objects.requireNonNull(file, "file must not be null").toString());
     }
 
+    /** Lets a member without credentials serve the network. Anyone who can reach it has all rights. */
+    public NodeBuilder open()
+    {
+        return set(NodeOptions.OPEN, true);
+    }
+
     /** Serves the status page, metrics and probes, e.g. at {@code 127.0.0.1:9190}; see {@link NodeSetup#withHttp}. */
     public NodeBuilder http(final String address)
     {

@@ -91,6 +91,12 @@ final class NodeMember implements LocalMember
     }
 
     @Override
+    public boolean isOpen()
+    {
+        return setup.get().isOpen();
+    }
+
+    @Override
     public long currentTimeMs()
     {
         return process.member().wiring().clock().currentTimeMs();

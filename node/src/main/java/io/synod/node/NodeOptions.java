@@ -73,6 +73,10 @@ final class NodeOptions
     static final Option<String> KEYS = shared(config -> config.transport().keys(), Option.of("keys", PATH_TEXT,
         "Key file from `synod keys`, unreadable to other users. Encrypts and authenticates all UDP traffic.")
         .byDefault("system property `synod.keys`, or none", values -> TransportConfig.defaults().keys()));
+    static final Option<Boolean> OPEN = member(Option.of("open", BOOLEAN,
+        "Lets a member without credentials, and its gateways, serve the network. Anyone who can reach them has all " +
+        "rights.")
+        .byDefault(false));
     static final Option<String> LISTEN = member(Option.of("listen", OptionType.text("`host` or `host:port`"),
         "UDP address to bind if it differs from the one in `members`, as in a container or behind NAT.")
         .byDefault("as in `members`", values -> ""));

@@ -269,6 +269,12 @@ public final class NodeSetup
         return new NodeSetup(config, values, listenNs);
     }
 
+    /** Whether the option {@code open} lets this member serve the network without credentials. */
+    public boolean isOpen()
+    {
+        return get(NodeOptions.OPEN);
+    }
+
     public boolean isAutoReplace()
     {
         return get(NodeOptions.AUTO_REPLACE);

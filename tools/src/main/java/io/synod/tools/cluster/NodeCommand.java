@@ -84,6 +84,12 @@ public final class NodeCommand extends ToolCommand implements ServiceCommand
     private boolean isStartedByMajority;
 
     @Option(
+        names = "--open",
+        description = "Lets a member without credentials, and its gateways, serve the network. Anyone who can reach " +
+            "them has all rights.")
+    private boolean isOpen;
+
+    @Option(
         names = "--listen",
         paramLabel = "HOST[:PORT]",
         description = "The member's UDP address to bind, if it differs from the one in --members, as in a container " +
@@ -225,6 +231,7 @@ public final class NodeCommand extends ToolCommand implements ServiceCommand
         options.put("priority", priority);
         options.put("http", http);
         options.put("listen", listen);
+        options.put("open", isOpen ? "true" : null);
         options.put("join", isJoining ? "true" : null);
         options.put("autoReplace", isAutoReplace ? "true" : null);
         options.put("startByMajority", isStartedByMajority ? "true" : null);
