@@ -35,9 +35,6 @@ public final class OptionText
     private static final Pattern QUOTED = Pattern.compile("(['\"]).*\\1|\u201C.*\u201D|\u2018.*\u2019");
     private static final Pattern VARIABLE = Pattern.compile("\\$[({]|^\\$\\w");
 
-    /** A number of nanoseconds that is at least a millisecond. */
-    private static final Pattern LONG_WITHOUT_UNIT = Pattern.compile("[1-9][0-9]{6,17}");
-
     private OptionText()
     {
     }
@@ -133,15 +130,6 @@ public final class OptionText
         {
             throw tooLarge(name, text);
         }
-    }
-
-    /**
-     * Parses a duration, and also accepts a plain number of nanoseconds, as in the files of earlier releases. A plain
-     * number below one million is rejected, because milliseconds were most likely meant.
-     */
-    static long durationOrNanoseconds(final String name, final String text)
-    {
-        return LONG_WITHOUT_UNIT.matcher(text).matches() ? Long.parseLong(text) : duration(name, text);
     }
 
     /** Parses a size, and returns it in bytes. */

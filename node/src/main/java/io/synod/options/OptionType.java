@@ -28,7 +28,7 @@ public record OptionType<T>(String form, BiFunction<String, String, T> parser, F
     public static final OptionType<Long> LONG_SIZE = new OptionType<>("size", OptionText::size, OptionText::ofSize);
     /** Nanoseconds. {@link Long#MAX_VALUE} means "not set". */
     public static final OptionType<Long> DURATION =
-        new OptionType<>("duration", OptionText::durationOrNanoseconds, OptionText::ofDuration);
+        new OptionType<>("duration", OptionText::duration, OptionText::ofDuration);
     /** A path. An empty text is parsed as null. */
     public static final OptionType<Path> PATH =
         new OptionType<>("path", (name, text) -> text.isEmpty() ? null : OptionText.path(name, text), Path::toString);

@@ -99,14 +99,10 @@ final class OptionsTest
     }
 
     @Test
-    void filesOfTheReleaseMayHaveNanosecondsWithoutAUnit()
+    void aLongNumberWithoutAUnitIsNotADuration()
     {
-        final Properties properties = new Properties();
-        properties.setProperty("memberId", "0");
-        properties.setProperty("members", MEMBERS);
-        properties.setProperty("dataDirectory", "data");
-        properties.setProperty("timing.heartbeatInterval", "50000000");
-        assertEquals(50_000_000, NodeConfig.load(properties).timing().heartbeatIntervalNs());
+        assertRefused("sessionTimeout", "604800000", "sessionTimeout=604800000 must be a duration");
+        assertRefused("timing.heartbeatInterval", "50000000", "timing.heartbeatInterval=50000000 must be a duration");
     }
 
     @Test

@@ -49,8 +49,7 @@ public final class GatewayMain
 
     private static CommandLine newCommandLine(final GatewayCommand command)
     {
-        final Mistakes mistakes = new Mistakes();
-        return new CommandLine(command).setParameterExceptionHandler(mistakes).setExecutionExceptionHandler(mistakes);
+        return SynodCommand.withCommonSyntax(new CommandLine(command));
     }
 
     private static String[] withoutName(final String name, final String... args)

@@ -86,8 +86,15 @@ public final class SynodCommand extends CommandGroup
             commandLine.getSubcommands().get("help").getCommandSpec().usageMessage()
                 .header("Shows help for a command, for example: synod help append.");
         }
+        return withCommonSyntax(commandLine);
+    }
+
+    /** Sets how arguments are read and how mistakes are reported. Call it after adding the subcommands. */
+    static CommandLine withCommonSyntax(final CommandLine commandLine)
+    {
         final Mistakes mistakes = new Mistakes();
         return commandLine
+            .setExpandAtFiles(false)
             .registerConverter(Path.class, new PathOption())
             .registerConverter(long.class, new NumberOption())
             .registerConverter(Long.class, new NumberOption())

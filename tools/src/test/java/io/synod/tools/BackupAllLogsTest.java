@@ -73,7 +73,7 @@ final class BackupAllLogsTest
         for (int seconds = 1; ; seconds *= 3)
         {
             final Run run = Processes.synod(
-                ("backup --timeout " + seconds + " --members " + cluster.members() + " " + words).split(" "));
+                ("backup --timeout " + seconds + "s --members " + cluster.members() + " " + words).split(" "));
             final String output = run.out() + run.err();
             if (output.contains(expected) || seconds > 20)
             {

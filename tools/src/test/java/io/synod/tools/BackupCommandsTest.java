@@ -234,7 +234,7 @@ final class BackupCommandsTest
         start("old", 3);
         assertEquals(0, Processes.synod(
             "append", "--members", addresses, "--file", lines().toString()).exitCode());
-        final String status = Processes.synod("status", "--members", addresses, "--json", "--timeout", "20000").out();
+        final String status = Processes.synod("status", "--members", addresses, "--json", "--timeout", "20s").out();
         final int first = status.lines().toList().get(0).contains("\"role\":\"leader\"") ? 1 : 0;
         // The copy takes six seconds, so the kill is in time even if this thread stalls.
         final Process backup = processes.start("log", null, "backup", "--members", addresses, "--rate", "500k", file());
@@ -248,10 +248,10 @@ final class BackupCommandsTest
 
         members.get(2).destroyForcibly();
         Processes.awaitOutput(5, "there is no leader: recently acknowledged commands may be missing",
-            "backup", "--members", addresses, "--replace", "--timeout", "1", file());
+            "backup", "--members", addresses, "--replace", "--timeout", "1s", file());
         final byte[] complete = Files.readAllBytes(Path.of(file()));
         Processes.awaitOutput(5, ".incomplete: commands 1 to 3,000",
-            "backup", "--members", addresses, "--replace", "--timeout", "2", file());
+            "backup", "--members", addresses, "--replace", "--timeout", "2s", file());
         assertArrayEquals(complete, Files.readAllBytes(Path.of(file())));
     }
 

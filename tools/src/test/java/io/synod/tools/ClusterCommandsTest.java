@@ -135,11 +135,11 @@ final class ClusterCommandsTest
         final Run status = Processes.awaitResult(run -> run.exitCode() == 0 &&
             count(run, ".* leader .*") == 1 && count(run, ".* follower .*") == 2 &&
             count(run, ". -> . .* ms .*") == 6 && count(run, ".*  1 to 501 .*") == 3,
-            "status", "--members", all(), "--timeout", "20000");
+            "status", "--members", all(), "--timeout", "20s");
         assertHolds(status.out(), " leads, ballot ");
         assertHolds(status.out(), "last backup: none recorded");
         final Run json = Processes.awaitOutput(0, "\"reach\":\"ANSWERED\",\"role\":\"leader\"",
-            "status", "--members", all(), "--timeout", "20000", "--json");
+            "status", "--members", all(), "--timeout", "20s", "--json");
         assertHolds(json.out(), "\"firstSequence\":1,\"snapshotSlot\":0,");
         final Run names = Processes.synod("subscriptions", "--members", all());
         assertEquals(0, names.exitCode(), names.err());
@@ -154,13 +154,13 @@ final class ClusterCommandsTest
         // Of a machine with other work a member may be behind for a moment.
         Processes.await("not healthy", () ->
         {
-            final Run doctor = Processes.synod("doctor", "--members", all(), "--timeout", "20000", "--pause", "100");
+            final Run doctor = Processes.synod("doctor", "--members", all(), "--timeout", "20s", "--pause", "100ms");
             return doctor.exitCode() == 0 && doctor.out().startsWith("healthy: all 3 members answer") &&
                 doctor.out().contains("round trip");
         });
         final Run top = Processes.awaitResult(
             run -> run.out().matches("(?s).* member [0-2] is the leader.*\\b501 +0 .*"),
-            "top", "--members", all(), "--interval", "100", "--count", "1");
+            "top", "--members", all(), "--interval", "100ms", "--count", "1");
         assertEquals(0, top.exitCode(), top.err());
         assertHolds(top.out(), "\nlast backup: none");
         assertTrue(top.out().lines().allMatch(line -> line.length() <= 80), top.out());
@@ -223,7 +223,7 @@ final class ClusterCommandsTest
         {
             assertLost("tail", "--members", all(), "--json");
             assertLost("append", "--members", all(), "--file", directory.resolve("one").toString());
-            assertLost("status", "--members", all(), "--timeout", "20000");
+            assertLost("status", "--members", all(), "--timeout", "20s");
             assertLost("journal", "dump", dirOf(0));
         }
     }
@@ -269,9 +269,9 @@ final class ClusterCommandsTest
         members.get(2).destroyForcibly();
         processes.awaitExit(members.get(2), logOf(2));
         Processes.awaitOutput(1, "member 2 at " + addresses.get(2).substring(2) + " does not answer",
-            "doctor", "--members", all(), "--timeout", "500", "--pause", "100");
+            "doctor", "--members", all(), "--timeout", "500ms", "--pause", "100ms");
         Processes.awaitOutput(1, "unreachable: no response from this address",
-            "status", "--members", all(), "--timeout", "500");
+            "status", "--members", all(), "--timeout", "500ms");
         assertEquals(1, Processes.synod("status", "--dir", dirOf(2)).exitCode());
 
         members.get(0).destroy();
@@ -283,14 +283,15 @@ final class ClusterCommandsTest
         assertEquals(127, processes.awaitExit(members.get(1), logOf(1)), processes.log(logOf(1)));
         assertHolds(processes.log(logOf(1)), "synod node: the member did not stop cleanly: ");
         assertFalse(processes.log(logOf(1)).contains("stopped cleanly"), processes.log(logOf(1)));
-        assertEquals(3, Processes.synod("status", "--members", all(), "--timeout", "200").exitCode());
-        assertEquals(3, Processes.synod("doctor", "--members", all(), "--timeout", "200", "--pause", "1").exitCode());
-        assertEquals(3, Processes.synod("tail", "--members", all(), "--timeout", "1").exitCode());
-        assertEquals(3, Processes.synod("tail", "--members", all(), "--timeout", "1", "--follow").exitCode());
+        assertEquals(3, Processes.synod("status", "--members", all(), "--timeout", "200ms").exitCode());
+        assertEquals(
+            3, Processes.synod("doctor", "--members", all(), "--timeout", "200ms", "--pause", "1ms").exitCode());
+        assertEquals(3, Processes.synod("tail", "--members", all(), "--timeout", "1s").exitCode());
+        assertEquals(3, Processes.synod("tail", "--members", all(), "--timeout", "1s", "--follow").exitCode());
         assertEquals(0, Processes.synod(
             "append", "--members", all(), "--file", directory.resolve("none").toString()).exitCode());
         final Run append = Processes.synod(
-            "append", "--members", all(), "--timeout", "1", "--file", directory.resolve("lines").toString());
+            "append", "--members", all(), "--timeout", "1s", "--file", directory.resolve("lines").toString());
         assertEquals(3, append.exitCode());
         assertHolds(append.err(), "gave up after 1 s, nothing was appended: no process is listening at ");
     }

@@ -108,7 +108,7 @@ final class KeysCommandTest
                 "member", "remove", "0", "--members", members, "--keys", billing.toString()));
             assertRefusal("'billing append,read' has no right to administer", Processes.synod("backup",
                 "--members", members, "--keys", billing.toString(), directory.resolve("backup").toString()));
-            assertEquals(3, Processes.synod("status", "--members", members, "--timeout", "200").exitCode());
+            assertEquals(3, Processes.synod("status", "--members", members, "--timeout", "200ms").exitCode());
         }
     }
 

@@ -117,10 +117,10 @@ final class MemberCommandsTest
         final Process second = startNode(1, "second", "--join");
         Processes.await("it asks", () -> processes.log("second1").contains("needs to be admitted"));
         Processes.awaitOutput(1, "run 'synod member replace 1 --members ...'",
-            "doctor", "--members", all(), "--timeout", "500", "--pause", "100");
+            "doctor", "--members", all(), "--timeout", "500ms", "--pause", "100ms");
         change("replace", "has caught up, and votes", "members 0, 1, 2 vote");
         change("demote", "is a learner", "members 0, 2 vote, so the cluster survives the failure of none");
-        Processes.awaitOutput(0, " learner ", "status", "--members", all(), "--timeout", "20000");
+        Processes.awaitOutput(0, " learner ", "status", "--members", all(), "--timeout", "20s");
         Processes.awaitOutput(0, "learner", "member", "list", "--members", all());
         change("promote", "votes", "members 0, 1, 2 vote");
         assertSays(member("priority", "1", "3"), 0, "member 1 has priority 3");

@@ -137,12 +137,13 @@ final class SnapshotCommandTest
         Files.createDirectory(directory.resolve("journal"));
         assertEquals(0, snapshot("verify").exitCode());
 
-        final Run stranger = Processes.synod("snapshot", "take", "--members", members, "--id", "3", "--timeout", "100");
+        final Run stranger =
+            Processes.synod("snapshot", "take", "--members", members, "--id", "3", "--timeout", "100ms");
         assertEquals(2, stranger.exitCode());
         assertHolds(stranger.err(), "--id=3 is not a member");
-        final Run nobody = Processes.synod("snapshot", "take", "--members", members, "--timeout", "100");
+        final Run nobody = Processes.synod("snapshot", "take", "--members", members, "--timeout", "100ms");
         assertEquals(3, nobody.exitCode());
         assertHolds(nobody.out(), "member 0: no response");
-        assertEquals(2, Processes.synod("snapshot", "take", "--members", members, "--timeout", "0").exitCode());
+        assertEquals(2, Processes.synod("snapshot", "take", "--members", members, "--timeout", "0s").exitCode());
     }
 }

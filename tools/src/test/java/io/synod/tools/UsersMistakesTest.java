@@ -99,7 +99,7 @@ final class UsersMistakesTest
     @Test
     void oneNameThatCannotBeResolvedStopsNobody()
     {
-        final Run run = Processes.synod("status", "--timeout", "100",
+        final Run run = Processes.synod("status", "--timeout", "100ms",
             "--members", "0=no.such.host.invalid:20110," + Processes.addresses(2).get(1));
         assertEquals(3, run.exitCode(), run.err());
     }
@@ -148,8 +148,8 @@ final class UsersMistakesTest
         assertRefusal("'5s' must be a whole number, without a unit", "tail", "--limit", "5s");
         assertRefusal("must be at most 2147483647", "demo", "--members", "9999999999");
         assertRefusal("time=5 seconds must be a duration", "status", "--timeout", "5 seconds");
-        assertRefusal("time=0 must be above 0", "doctor", "--pause", "0");
-        assertRefusal("is too large", "append", "--timeout", "9999999999");
+        assertRefusal("time=0s must be above 0", "doctor", "--pause", "0s");
+        assertRefusal("is too large", "append", "--timeout", "9999999999s");
         assertRefusal("rate=1k must be from 64k to 1024g per second",
             "backup", "--members", MEMBERS, "--rate", "1k", "f");
         assertRefusal("'synod status --help' lists the options", "status", "--bogus");
@@ -174,7 +174,7 @@ final class UsersMistakesTest
         final Path file = Files.writeString(directory.resolve("node.properties"),
             "memberId=0\nmembers=" + Processes.addresses(1).get(0) +
             "\ndataDirectory=data\ntiming.heartbeatInterval=20ms\n");
-        final Run run = Processes.synod("status", "--timeout", "100", "--config", file.toString());
+        final Run run = Processes.synod("status", "--timeout", "100ms", "--config", file.toString());
         assertEquals(3, run.exitCode(), run.err());
     }
 

@@ -62,7 +62,7 @@ class NodeWithTreeTest
     /** Does something with a member, which then ends in order. */
     private void run(final String members, final Use use) throws Exception
     {
-        run(members, System.getProperty("java.class.path"), List.of("--zookeeper-max-session-timeout", "90"), out ->
+        run(members, System.getProperty("java.class.path"), List.of("--zookeeper-max-session-timeout", "90s"), out ->
         {
             try (WireClient client = new WireClient(ServerProcess.awaitServing(portOf(out, LISTENING))))
             {

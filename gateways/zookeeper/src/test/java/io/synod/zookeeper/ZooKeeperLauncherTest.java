@@ -123,7 +123,8 @@ class ZooKeeperLauncherTest
         final Path keys = directory.resolve("cluster.keys");
         KeyFile.write(keys, Keys.create());
         start("zookeeper", "--id", "0", "--dir", directory.resolve("member").toString(), "--keys", keys.toString(),
-            "--config", writeOptions("retention.age=600min"), "--listen", "127.0.0.1:0", "--max-session-timeout", "90");
+            "--config", writeOptions("retention.age=600min"), "--listen", "127.0.0.1:0",
+            "--max-session-timeout", "90s");
         final String first = out().readLine();
         assertTrue(first.startsWith("synod zookeeper: listening on 127.0.0.1:"), first);
         try (WireClient client = new WireClient(ServerProcess.awaitServing(portIn(first)), 100_000, 0, new byte[16], 0))

@@ -44,6 +44,7 @@ public final class BenchCommand implements Runnable
     {
         final CommandLine commandLine = new CommandLine(new BenchCommand())
             .setCaseInsensitiveEnumValuesAllowed(true)
+            .setExpandAtFiles(false)
             .setExecutionExceptionHandler(BenchCommand::onProblem);
         commandLine.getSubcommands().get("model").setUnmatchedArgumentsAllowed(true);
         return commandLine;

@@ -145,16 +145,16 @@ public final class BackupCommand extends ClientCommand
         names = "--rate",
         paramLabel = "SIZE",
         converter = RateOption.class,
-        description = "Limits the bytes copied per second, to protect client latency, for example 500k or 1g. A " +
-            "number without a unit is MiB. Default: 32m.")
+        description = "Limits the bytes copied per second, to protect client latency, for example 500k or 1g. " +
+            "Default: 32m.")
     private long rate = 32L << 20;
 
     @Option(
         names = "--timeout",
         paramLabel = "TIME",
-        converter = TimeOption.Seconds.class,
+        converter = TimeOption.class,
         description = "How long to wait for a leader, for example 500ms. After that, a log is copied from any " +
-            "replica that responds. A number without a unit is seconds. Default: 10s.")
+            "replica that responds. Default: 10s.")
     private long timeoutNs = TimeUnit.SECONDS.toNanos(10);
 
     @Override

@@ -25,8 +25,8 @@ public abstract class LogsTool extends ClientCommand
     @Option(
         names = "--timeout",
         paramLabel = "TIME",
-        converter = TimeOption.Seconds.class,
-        description = "How long to wait for the cluster. A number without a unit is seconds. Default: 30s.")
+        converter = TimeOption.class,
+        description = "How long to wait for the cluster. Default: 30s.")
     private long timeoutNs = TimeUnit.SECONDS.toNanos(30);
 
     private SynodClient connected;

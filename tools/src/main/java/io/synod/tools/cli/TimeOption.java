@@ -9,53 +9,29 @@ import io.synod.protocol.ConfigException;
 
 /**
  * Converts durations on the command line to nanoseconds. They are written as in an options file, such as {@code 10s} or
- * {@code 500ms}. The meaning of a number without a unit depends on the command.
+ * {@code 500ms}, and must be above 0.
  */
-public final class TimeOption
+public final class TimeOption implements ITypeConverter<Long>
 {
     private static final long MILLISECOND_NS = 1_000_000L;
     private static final long SECOND_NS = 1_000_000_000L;
 
-    /** A number without a unit is seconds. */
-    public static final class Seconds implements ITypeConverter<Long>
+    /** Also accepts 0, which is the same in every unit, for commands that then try only once. */
+    public static final class OrZero implements ITypeConverter<Long>
     {
         @Override
         public Long convert(final String text)
         {
-            return read(text, "s");
+            return text.matches("0(ms|s)?") ? 0 : new TimeOption().convert(text);
         }
     }
 
-    /** A number without a unit is milliseconds. */
-    public static final class Milliseconds implements ITypeConverter<Long>
-    {
-        @Override
-        public Long convert(final String text)
-        {
-            return read(text, "ms");
-        }
-    }
-
-    /** As {@link Milliseconds}, but also accepts 0, for commands that then try only once. */
-    public static final class MillisecondsOrNone implements ITypeConverter<Long>
-    {
-        @Override
-        public Long convert(final String text)
-        {
-            return "0".equals(text) ? 0 : read(text, "ms");
-        }
-    }
-
-    private TimeOption()
-    {
-    }
-
-    private static long read(final String text, final String unit)
+    @Override
+    public Long convert(final String text)
     {
         try
         {
-            final long timeNs =
-                Options.duration("time", text.matches("[-+]?[0-9]+") ? text.replace("+", "") + unit : text);
+            final long timeNs = Options.duration("time", text);
             if (timeNs > 0)
             {
                 return timeNs;

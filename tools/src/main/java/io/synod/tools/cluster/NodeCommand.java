@@ -135,9 +135,9 @@ public final class NodeCommand extends ToolCommand implements ServiceCommand
     @Option(
         names = "--zookeeper-max-session-timeout",
         paramLabel = "TIME",
-        converter = TimeOption.Seconds.class,
+        converter = TimeOption.class,
         description = "With --zookeeper: the upper limit of session timeouts. Set the same value on all members. " +
-            "A number without a unit is seconds. Default: 40s.")
+            "Default: 40s.")
     private Long zookeeperMaxTimeoutNs;
 
     @Option(

@@ -90,9 +90,8 @@ public final class AppendCommand extends ClientCommand
     @Option(
         names = "--timeout",
         paramLabel = "TIME",
-        converter = TimeOption.Seconds.class,
-        description = "Gives up after this long without an acknowledgement, for example 500ms. A number without a " +
-            "unit is seconds. Default: 30s.")
+        converter = TimeOption.class,
+        description = "Gives up after this long without an acknowledgement, for example 500ms. Default: 30s.")
     private long timeoutNs = TimeUnit.SECONDS.toNanos(30);
 
     @Override

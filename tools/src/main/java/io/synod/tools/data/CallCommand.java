@@ -75,8 +75,8 @@ public final class CallCommand extends ClientCommand
     @Option(
         names = "--timeout",
         paramLabel = "TIME",
-        converter = TimeOption.Seconds.class,
-        description = "Gives up after this long, for example 500ms. A number without a unit is seconds. Default: 30s.")
+        converter = TimeOption.class,
+        description = "Gives up after this long, for example 500ms. Default: 30s.")
     private long timeoutNs = TimeUnit.SECONDS.toNanos(30);
 
     @Option(
@@ -88,7 +88,7 @@ public final class CallCommand extends ClientCommand
     @Option(
         names = "--key-retention",
         paramLabel = "TIME",
-        converter = TimeOption.Seconds.class,
+        converter = TimeOption.class,
         description = "How long the service remembers the idempotency key: from 1 second to 7 days. Default: 1h.")
     private Long retentionNs;
 

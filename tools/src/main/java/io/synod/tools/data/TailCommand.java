@@ -100,9 +100,9 @@ public final class TailCommand extends ClientCommand
     @Option(
         names = "--timeout",
         paramLabel = "TIME",
-        converter = TimeOption.Seconds.class,
+        converter = TimeOption.class,
         description = "Gives up if no member responds for this long, for example 500ms. With --follow, applies only " +
-            "at startup. A number without a unit is seconds. Default: 10s.")
+            "at startup. Default: 10s.")
     private long timeoutNs = TimeUnit.SECONDS.toNanos(10);
 
     @Override

@@ -56,8 +56,8 @@ public final class LogCommand extends CommandGroup
         @Option(
             names = "--timeout",
             paramLabel = "TIME",
-            converter = TimeOption.Seconds.class,
-            description = "How long to wait for the cluster. A number without a unit is seconds. Default: 30s.")
+            converter = TimeOption.class,
+            description = "How long to wait for the cluster. Default: 30s.")
         private long timeoutNs = TimeUnit.SECONDS.toNanos(30);
 
         <T> T request(final Function<NamedLogs, CompletableFuture<T>> request) throws InterruptedException

@@ -64,8 +64,8 @@ final class LogRecoverCommand extends ClientCommand
         "is more recent.")
     private Integer member;
 
-    @Option(names = "--timeout", paramLabel = "TIME", converter = TimeOption.Seconds.class,
-        description = "How long to wait for each step. A number without a unit is seconds. Default: 10m.")
+    @Option(names = "--timeout", paramLabel = "TIME", converter = TimeOption.class,
+        description = "How long to wait for each step. Default: 10m.")
     private long timeoutNs = TimeUnit.MINUTES.toNanos(10);
 
     private boolean hasFailed;

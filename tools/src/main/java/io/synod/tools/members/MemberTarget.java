@@ -53,9 +53,8 @@ public final class MemberTarget
     @Option(
         names = "--timeout",
         paramLabel = "TIME",
-        converter = TimeOption.MillisecondsOrNone.class,
-        description = "Gives up after this long, for example 10s. A number without a unit is milliseconds. Default: " +
-            "1min.")
+        converter = TimeOption.OrZero.class,
+        description = "Gives up after this long, for example 10s. Default: 1min.")
     private long timeoutNs = TimeUnit.MINUTES.toNanos(1);
 
     @Spec(Spec.Target.MIXEE)

@@ -53,9 +53,8 @@ final class SnapshotTakeCommand extends ClientCommand
     @Option(
         names = "--timeout",
         paramLabel = "TIME",
-        converter = TimeOption.Milliseconds.class,
-        description = "Gives up on a member that does not respond for this long, for example 10s. A number without a " +
-            "unit is milliseconds. Default: 5s.")
+        converter = TimeOption.class,
+        description = "Gives up on a member that does not respond for this long, for example 10s. Default: 5s.")
     private long timeoutNs = TimeUnit.SECONDS.toNanos(5);
 
     @Override

@@ -65,16 +65,15 @@ public final class DoctorCommand extends ClientCommand
     @Option(
         names = "--timeout",
         paramLabel = "TIME",
-        converter = TimeOption.Milliseconds.class,
-        description = "How long to wait for responses, such as 10s. A number without a unit is milliseconds. " +
-            "Default: 1s.")
+        converter = TimeOption.class,
+        description = "How long to wait for responses, such as 10s. Default: 1s.")
     private long timeoutNs = TimeUnit.SECONDS.toNanos(1);
 
     @Option(
         names = "--pause",
         paramLabel = "TIME",
-        converter = TimeOption.Milliseconds.class,
-        description = "Time between the two polls. A number without a unit is milliseconds. Default: 1s.")
+        converter = TimeOption.class,
+        description = "Time between the two polls. Default: 1s.")
     private long pauseNs = TimeUnit.SECONDS.toNanos(1);
 
     @Option(names = "--ignore-zones", description = "Does not report logs that would not survive the loss of a zone.")

@@ -60,9 +60,8 @@ public final class StatusCommand extends ClientCommand
     @Option(
         names = "--timeout",
         paramLabel = "TIME",
-        converter = TimeOption.Milliseconds.class,
-        description = "How long to wait for responses, such as 10s. A number without a unit is milliseconds. " +
-            "Default: 1s.")
+        converter = TimeOption.class,
+        description = "How long to wait for responses, such as 10s. Default: 1s.")
     private long timeoutNs = TimeUnit.SECONDS.toNanos(1);
 
     @Override

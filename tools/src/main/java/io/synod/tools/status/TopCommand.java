@@ -55,8 +55,8 @@ public final class TopCommand extends ClientCommand
     @Option(
         names = "--interval",
         paramLabel = "TIME",
-        converter = TimeOption.Milliseconds.class,
-        description = "Time between refreshes. A number without a unit is milliseconds. Default: 1s.")
+        converter = TimeOption.class,
+        description = "Time between refreshes. Default: 1s.")
     private long intervalNs = TimeUnit.SECONDS.toNanos(1);
 
     @Option(names = "--count", paramLabel = "N", description = "Exits after N refreshes. Default: no limit.")

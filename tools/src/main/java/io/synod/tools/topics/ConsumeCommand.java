@@ -58,7 +58,7 @@ final class ConsumeCommand extends TopicCommand.OneTopic
     @Option(names = "--name", paramLabel = "NAME", description = "The consumer's name in 'synod group show'.")
     private String consumerName;
 
-    @Option(names = "--lease", paramLabel = "TIME", converter = TimeOption.Seconds.class, description = "How long " +
+    @Option(names = "--lease", paramLabel = "TIME", converter = TimeOption.class, description = "How long " +
         "the partitions wait for another consumer if this one dies; at least 2s. Default: 10s.")
     private Long leaseNs;
 
@@ -69,7 +69,7 @@ final class ConsumeCommand extends TopicCommand.OneTopic
     @Option(names = "--limit", paramLabel = "N", description = "Stops after N records.")
     private long limit = Long.MAX_VALUE;
 
-    @Option(names = "--idle", paramLabel = "TIME", converter = TimeOption.Seconds.class, description = "Stops " +
+    @Option(names = "--idle", paramLabel = "TIME", converter = TimeOption.class, description = "Stops " +
         "after this long without a record.")
     private long idleNs = Long.MAX_VALUE;
 

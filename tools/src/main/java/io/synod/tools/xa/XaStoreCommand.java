@@ -54,9 +54,8 @@ abstract class XaStoreCommand extends ClientCommand
     @Option(
         names = "--timeout",
         paramLabel = "TIME",
-        converter = TimeOption.Seconds.class,
-        description = "How long to wait for the leader, for example 500ms. A number without a unit is seconds. " +
-            "Default: 10s.")
+        converter = TimeOption.class,
+        description = "How long to wait for the leader, for example 500ms. Default: 10s.")
     private long timeoutNs = TimeUnit.SECONDS.toNanos(10);
 
     abstract int run(Store store, List<BranchTable> tables)

@@ -25,7 +25,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A duration with a unit means the same wherever it is accepted. */
+/** A duration needs a unit, and means the same wherever it is accepted. */
 final class DurationsTest
 {
     private static final Instant NOW = Instant.parse("2026-03-03T12:00:00Z");
@@ -36,9 +36,8 @@ final class DurationsTest
     private static final Map<String, Function<String, Long>> READERS = Map.of(
         "an options file", text -> OptionType.DURATION.parser().apply("option", text),
         "--retention-age", text -> Options.duration("--retention-age", text),
-        "--timeout in seconds", new TimeOption.Seconds()::convert,
-        "--timeout in milliseconds", new TimeOption.Milliseconds()::convert,
-        "--timeout that may be 0", new TimeOption.MillisecondsOrNone()::convert,
+        "--timeout", new TimeOption()::convert,
+        "--timeout that may be 0", new TimeOption.OrZero()::convert,
         "--since", text -> Duration.between(SinceOption.read(text, NOW), NOW).toNanos());
 
     @Test
@@ -79,6 +78,21 @@ final class DurationsTest
     @ParameterizedTest
     @ValueSource(strings = {"", "d", "1.5h", "1h30m", "10M", "1w", "5 seconds", "PT1H", "999999999999999999d"})
     void everyReaderRejectsOtherText(final String text)
+    {
+        assertRejected(text);
+    }
+
+    @Test
+    void everyReaderRejectsRandomNumbersWithoutAUnit()
+    {
+        final SplittableRandom random = new SplittableRandom(63);
+        for (int i = 0; i < 500; i++)
+        {
+            assertRejected(Long.toString(1 + (random.nextLong(Long.MAX_VALUE) >> random.nextInt(63))));
+        }
+    }
+
+    private static void assertRejected(final String text)
     {
         READERS.forEach((name, reader) ->
         {

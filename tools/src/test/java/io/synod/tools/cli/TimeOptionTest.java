@@ -2,26 +2,19 @@
 package io.synod.tools.cli;
 
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine.TypeConversionException;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
-/** A time with a unit is the same for all commands; one without has the meaning that each command gave it. */
 final class TimeOptionTest
 {
     @Test
-    void aNumberAloneMeansWhatItMeant()
+    void zeroIsAcceptedOnlyWhereItMeansOneAttempt()
     {
-        assertEquals(2_000_000_000L, new TimeOption.Seconds().convert("2"));
-        assertEquals(2_000_000L, new TimeOption.Milliseconds().convert("2"));
-        assertEquals(0, new TimeOption.MillisecondsOrNone().convert("0"));
-    }
-
-    @Test
-    void aUnitIsTheSameEverywhere()
-    {
-        assertEquals(500_000_000L, new TimeOption.Seconds().convert("500ms"));
-        assertEquals(10_000_000_000L, new TimeOption.Milliseconds().convert("10s"));
-        assertEquals(60_000_000_000L, new TimeOption.MillisecondsOrNone().convert("1min"));
+        assertEquals(0, new TimeOption.OrZero().convert("0"));
+        assertEquals(0, new TimeOption.OrZero().convert("0s"));
+        assertThrows(TypeConversionException.class, () -> new TimeOption().convert("0s"));
     }
 
     @Test

@@ -97,7 +97,7 @@ final class ServerOptionsTest
     {
         final ServerOptions options = read(
             ETCD + " zookeeper.listen=127.0.0.1:1 etcd.clientUrls=0=http://a,1=http://b" +
-            " etcd.cors=http://a --zookeeper=127.0.0.1:2 --cors=http://b,http://c --zookeeper-max-session-timeout=90");
+            " etcd.cors=http://a --zookeeper=127.0.0.1:2 --cors=http://b,http://c --zookeeper-max-session-timeout=90s");
         final OptionValues values = options.gateways();
         assertEquals(List.of(GatewayKind.ETCD, GatewayKind.ZOOKEEPER), options.kinds());
         assertEquals("--zookeeper=127.0.0.1:2", GatewayKind.ZOOKEEPER.setting(values));
@@ -112,7 +112,7 @@ final class ServerOptionsTest
         "etcd.clientUrls=http://a       | etcd.clientUrls has 'http://a', must be a member id and a URL",
         "zookeeper.maxSessionTimeout=40 | zookeeper.maxSessionTimeout=40 must be a duration",
         "zookeeper.containerCheckInterval=2min | zookeeper.containerCheckInterval=2min must be in [10ms, 1min]",
-        "--zookeeper-max-session-timeout=3 | --zookeeper-max-session-timeout=3s must be in [4s, ",
+        "--zookeeper-max-session-timeout=3s | --zookeeper-max-session-timeout=3s must be in [4s, ",
         "--super-digest=a:b " + ETCD + "| --super-digest is for a gateway that is not enabled: add --zookeeper",
         "--client-urls=0=http://a       | --client-urls is for a gateway that is not enabled: add --etcd",
         "--cert-file=a --key-file=b     | --cert-file is for a gateway that is not enabled",

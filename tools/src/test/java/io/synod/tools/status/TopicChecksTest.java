@@ -90,10 +90,10 @@ final class TopicChecksTest
             member.open("a\u001bb", begunAgo(Duration.ofSeconds(30)), State.COMMITTING, "orders");
             assertFinds(member, ".* has not finished its commit in .* => the gateway cannot write.*");
             member.open("a\u001bb", begunAgo(Duration.ofMinutes(5)), State.ONGOING, "orders");
-            member.expect(1, "doctor --pause 1", "is still open in orders/0, orders/1", "forceTerminateTransaction");
+            member.expect(1, "doctor --pause 1ms", "is still open in orders/0, orders/1", "forceTerminateTransaction");
 
             member.issue("watcher", "read=orders/", "read=@default");
-            assertFalse(member.runAs("watcher", "doctor --pause 1", "Kafka transactions were not checked")
+            assertFalse(member.runAs("watcher", "doctor --pause 1ms", "Kafka transactions were not checked")
                 .contains("is still open"));
 
             member.commit(Op.delete(KeyRange.prefix(TransactionKeys.OPEN)), Op.delete("brokers/0"));

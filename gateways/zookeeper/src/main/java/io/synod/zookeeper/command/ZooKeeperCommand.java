@@ -60,9 +60,8 @@ public final class ZooKeeperCommand extends GatewayCommand
     @Option(
         names = "--max-session-timeout",
         paramLabel = "TIME",
-        converter = TimeOption.Seconds.class,
-        description = "The upper limit of session timeouts. Set the same value on all gateways. A number without a " +
-            "unit is seconds. Default: 40s.")
+        converter = TimeOption.class,
+        description = "The upper limit of session timeouts. Set the same value on all gateways. Default: 40s.")
     private Long maxTimeoutNs;
 
     public ZooKeeperCommand()

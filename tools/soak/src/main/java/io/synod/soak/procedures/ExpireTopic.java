@@ -39,7 +39,7 @@ final class ExpireTopic implements Procedure
         });
         rig.await(() ->
         {
-            final Outcome read = rig.cluster().synod("topic consume " + topic + " --limit 1 --idle 3");
+            final Outcome read = rig.cluster().synod("topic consume " + topic + " --limit 1 --idle 3s");
             return read.output().contains(text) ? List.of("an expired record is read") : Rig.problemOf(read);
         });
         rig.synod("topic drop " + topic + " --timeout 120s");

@@ -71,7 +71,7 @@ final class WrongClock implements Procedure
 
         rig.await(() ->
         {
-            final Outcome read = rig.cluster().synod("topic consume " + topic + " --idle 3");
+            final Outcome read = rig.cluster().synod("topic consume " + topic + " --idle 3s");
             final long count = read.output().lines().filter(line -> line.contains(text)).count();
             return count == 3 * RECORDS ? Rig.problemOf(read) : List.of(count + " of " + 3 * RECORDS + " records");
         });
