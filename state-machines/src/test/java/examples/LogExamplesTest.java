@@ -72,7 +72,7 @@ class LogExamplesTest
     private void listen(final OrderedLog log) throws InterruptedException
     {
         // begin listen
-        final Listener listener = log.listen(Start.sequence(1), Codec.utf8(), message -> process(message.value()));
+        final Listener listener = log.listen(Start.beginning(), Codec.utf8(), message -> process(message.value()));
         // end listen
         assertTrue(listener.awaitHandled(1, Duration.ofSeconds(30)));
     }
@@ -82,7 +82,7 @@ class LogExamplesTest
         // begin subscribe
         final CommandHandler handler = (sequence, timeNs, sessionId, buffer, offset, length) ->
             process(buffer.getStringWithoutLengthUtf8(offset, length));
-        try (Subscription subscription = log.subscribe(Start.sequence(1), handler))
+        try (Subscription subscription = log.subscribe(Start.beginning(), handler))
         {
             while (isRunning())
             {

@@ -54,7 +54,7 @@ class StartPositionsExampleTest
             final Codec<Order> codec = Codec.of(mapper::writeValueAsBytes, json -> mapper.readValue(json, Order.class));
 
             log.append(new Order("tea", 2), codec).get();
-            final Listener orders = log.listen(Start.sequence(1), codec, this::process);
+            final Listener orders = log.listen(Start.beginning(), codec, this::process);
             // end jackson
             log.append("not JSON", Codec.utf8()).get();
             log.append(new Order("milk", 1), codec).get();

@@ -67,7 +67,7 @@ public final class ErrorReports
     {
         log(Level.WARNING, reader + " starts without commands 1 to " + (truncation.firstSequence() - 1) +
             ", which retention has deleted. If it builds state from them, that state is incomplete: use " +
-            "Start.sequence(1), which fails instead, and retain the whole log or load a snapshot first", null);
+            "Start.beginning(), which fails instead, and retain the whole log or load a snapshot first", null);
     }
 
     /** Logs a message. The cause may be null. */

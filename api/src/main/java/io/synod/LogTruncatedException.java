@@ -6,7 +6,7 @@ import io.synod.failure.Reason;
 /**
  * Thrown when the next command of a {@link Subscription} has been truncated from the log. An application that depends
  * on the missing commands must load a snapshot of its state, and subscribe from the command after it. Any other can
- * subscribe again from {@link Start#beginning} or {@link Start#now}. A named subscription skips the gap with {@link
+ * subscribe again from {@link Start#oldest} or {@link Start#now}. A named subscription skips the gap with {@link
  * OrderedLog#subscribe(String, long, CommandHandler)}.
  */
 public final class LogTruncatedException extends SynodException
@@ -27,7 +27,7 @@ public final class LogTruncatedException extends SynodException
         super(Reason.TRUNCATED, "command " + wantedSequence + " is no longer in the log, which starts at command " +
             firstSequence + ", because retention has deleted it. If your state depends on the missing commands, load " +
             "a snapshot of it and subscribe from the command after that. Otherwise subscribe from " +
-            "Start.beginning(), or move a named subscription to a later sequence");
+            "Start.oldest(), or move a named subscription to a later sequence");
         this.wantedSequence = wantedSequence;
         this.firstSequence = firstSequence;
     }
@@ -40,7 +40,7 @@ public final class LogTruncatedException extends SynodException
 
     /**
      * Returns the first sequence that was readable when the gap was found. In a busy log, it is often truncated too by
-     * the time you subscribe again. {@link Start#beginning} follows such truncations.
+     * the time you subscribe again. {@link Start#oldest} follows such truncations.
      */
     public long firstSequence()
     {

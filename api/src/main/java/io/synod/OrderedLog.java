@@ -74,7 +74,7 @@ public interface OrderedLog extends AutoCloseable
     Subscription subscribe(long fromSequence, CommandHandler handler);
 
     /**
-     * Reads the log from where the named subscription last stopped. A new name starts at the oldest retained command.
+     * Reads the log from where the named subscription last stopped. A new name starts at the first command.
      *
      * @deprecated use {@link #subscribe(String, Start, CommandHandler)} with {@link Start#beginning}.
      */
@@ -116,7 +116,7 @@ public interface OrderedLog extends AutoCloseable
         Objects.requireNonNull(handler, "handler");
         return switch (start.kind())
         {
-            case BEGINNING -> new FromBeginning(this, handler);
+            case OLDEST -> new FromOldest(this, handler);
             case SEQUENCE ->
                 start.position().isPresent() ? start.subscribeTo(this, handler) : subscribe(start.sequence(), handler);
             case NOW, TIME -> throw new UnsupportedOperationException(
@@ -170,16 +170,15 @@ public interface OrderedLog extends AutoCloseable
      * credentials, a name belongs to the client that first used it. For any other client without the right
      * {@code administer}, {@link Subscription#poll} throws {@link IllegalStateException}.
      * <p>
-     * A new name starts at {@code start}. A name with a saved position resumes there. The exception is a saved position
-     * of 1 (nothing read yet) if command 1 has been truncated. With {@link Start#now} or {@link Start#sequence}, a poll
-     * then reports the gap. With any other start, reading begins at the oldest retained command.
+     * A new name starts at {@code start}. A name with a saved position resumes there, and a poll fails if retention has
+     * deleted that command. Only with {@link Start#oldest} or {@link Start#time}, a name that has read nothing and
+     * stands at command 1 continues at the oldest retained command.
      * <p>
-     * Unless the start is {@link Start#beginning}, this method blocks while it looks up the name and saves its first
-     * position, for at most 30 seconds. That requires a leader of release 0.1.0 or later. The name keeps that start
-     * even if the reader is closed before its first command. This includes a future sequence or time, once all members
-     * run release 1.1.0 or later. Until a future time has come, the subscription is not {@linkplain
-     * Subscription#isServed served}. {@link Start#beginning} is saved in the background, and on close if a leader
-     * responds within a second.
+     * {@link Start#beginning} and {@link Start#oldest} are saved in the background, and on close if a leader responds
+     * within a second. For any other start, this method blocks while it looks up the name at the leader and saves its
+     * first position, for at most 30 seconds. The name keeps that start even if the reader is closed before its first
+     * command. This includes a future sequence or time, once all members run release 1.1.0 or later. Until a future
+     * time has come, the subscription is not {@linkplain Subscription#isServed served}.
      *
      * @param name    1 to 64 printable ASCII characters, without spaces.
      * @param start   where to start if the name is new.
@@ -192,7 +191,7 @@ public interface OrderedLog extends AutoCloseable
     default Subscription subscribe(final String name, final Start start, final CommandHandler handler)
     {
         Objects.requireNonNull(handler, "handler");
-        if (start.kind() != Start.Kind.BEGINNING)
+        if (!start.equals(Start.beginning()) && !start.equals(Start.oldest()))
         {
             throw new UnsupportedOperationException(getClass().getName() + " does not support a name with " + start);
         }
@@ -230,7 +229,7 @@ public interface OrderedLog extends AutoCloseable
     /**
      * Calls a handler for each command, on a dedicated thread. This is the recommended way to read the log:
      * <pre>{@code
-     * Listener listener = log.listen(Start.sequence(1), Codec.utf8(), message -> System.out.println(message.value()));
+     * Listener listener = log.listen(Start.beginning(), Codec.utf8(), message -> System.out.println(message.value()));
      * }</pre>
      * If the handler throws or a command cannot be decoded, the listener stops; see {@link Listener}.
      *

@@ -76,7 +76,7 @@ public final class PositionException extends SynodException
     /**
      * Returns a start at the first command that the reader has not seen. After a restore, that is the first command
      * with a later time than the last one that the reader consumed. If the position is from another log or has no time,
-     * it is the oldest retained command.
+     * it is the first command of the log.
      * <p>
      * This assumes that the backup is from the history that the reader followed. With two restores, that may be false:
      * the reader may have continued after the restore of an older backup, before a newer backup of the original history

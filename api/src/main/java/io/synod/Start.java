@@ -14,17 +14,18 @@ public final class Start
     /** The ways to specify a start. */
     public enum Kind
     {
-        /** See {@link Start#beginning}. */
-        BEGINNING,
+        /** See {@link Start#oldest}. */
+        OLDEST,
         /** See {@link Start#now}. */
         NOW,
-        /** See {@link Start#sequence(long)} and {@link Start#position(LogPosition)}. */
+        /** See {@link Start#beginning}, {@link Start#sequence(long)} and {@link Start#position(LogPosition)}. */
         SEQUENCE,
         /** See {@link Start#time(Instant)}. */
         TIME
     }
 
-    private static final Start BEGINNING = new Start(Kind.BEGINNING, 0, null, null);
+    private static final Start BEGINNING = new Start(Kind.SEQUENCE, 1, null, null);
+    private static final Start OLDEST = new Start(Kind.OLDEST, 0, null, null);
     private static final Start NOW = new Start(Kind.NOW, 0, null, null);
 
     private final Kind kind;
@@ -41,12 +42,21 @@ public final class Start
     }
 
     /**
-     * Returns a start at the oldest command that retention has kept. The reader logs a warning if that is not command
-     * 1. To rebuild state from the log, use {@code Start.sequence(1)}, which fails if any command is missing.
+     * Returns a start at the first command of the log, which has the sequence 1. If retention has deleted it, the
+     * reader fails with {@link LogTruncatedException} and delivers nothing.
      */
     public static Start beginning()
     {
         return BEGINNING;
+    }
+
+    /**
+     * Returns a start at the oldest command that retention has kept, for a reader that can do without the deleted ones.
+     * State that is built from this start depends on when the reader started.
+     */
+    public static Start oldest()
+    {
+        return OLDEST;
     }
 
     /**
@@ -70,7 +80,7 @@ public final class Start
         if (sequence < 1)
         {
             throw new IllegalArgumentException(
-                "sequences start at 1, not " + sequence + ": use Start.beginning() for the oldest retained command");
+                "sequences start at 1, not " + sequence + ": use Start.beginning() for the first command");
         }
         return new Start(Kind.SEQUENCE, sequence, null, null);
     }
@@ -165,9 +175,10 @@ public final class Start
     {
         return switch (kind)
         {
-            case BEGINNING -> "Start.beginning()";
+            case OLDEST -> "Start.oldest()";
             case NOW -> "Start.now()";
-            case SEQUENCE -> position == null ? "Start.sequence(" + sequence + ")" : "Start.position(" + position + ")";
+            case SEQUENCE -> position != null ? "Start.position(" + position + ")" :
+                sequence == 1 ? "Start.beginning()" : "Start.sequence(" + sequence + ")";
             case TIME -> "Start.time(" + time + ")";
         };
     }

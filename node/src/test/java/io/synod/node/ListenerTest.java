@@ -262,10 +262,10 @@ final class ListenerTest
             }
             for (final Bus.Side side : Bus.Side.values())
             {
-                final Listener late = other.log(side).listen(Start.sequence(1), Bus.IGNORE);
+                final Listener late = other.log(side).listen(Start.beginning(), Bus.IGNORE);
                 assertEquals(1,
                     assertInstanceOf(LogTruncatedException.class, Bus.failureOf(late.completion())).wantedSequence());
-                try (Listener oldest = other.log(side).listen(Start.beginning(), Bus.IGNORE))
+                try (Listener oldest = other.log(side).listen(Start.oldest(), Bus.IGNORE))
                 {
                     // Retention may overtake it, which is a gap too.
                     TestCluster.await("reading", () -> oldest.nextSequence() > 1);

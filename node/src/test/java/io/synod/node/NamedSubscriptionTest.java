@@ -235,7 +235,7 @@ final class NamedSubscriptionTest
             goesOnBehindTheGap(node, gone.firstSequence());
 
             read.clear();
-            try (Subscription other = node.subscribe("new", Start.beginning(), handler))
+            try (Subscription other = node.subscribe("new", Start.oldest(), handler))
             {
                 TestCluster.await("the first that is kept", () -> other.poll(1) == 1);
             }

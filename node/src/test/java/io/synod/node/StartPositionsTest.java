@@ -243,7 +243,7 @@ final class StartPositionsTest
     }
 
     @Test
-    void theBeginningFollowsTruncationButAGapIsReported() throws Exception
+    void theOldestFollowsTruncationButTheBeginningAndAGapFail() throws Exception
     {
         final RetentionConfig none = new RetentionConfig(0, RetentionConfig.ALL, SEGMENT_LENGTH, 0);
         final Function<NodeConfig, NodeSetup> setup =
@@ -254,10 +254,10 @@ final class StartPositionsTest
             final SynodNode node = cluster.node(0);
             client.subscribe("early", Start.now(), handler).close();
             append(node);
-            final Subscription slow = node.subscribe(Start.beginning(), handler);
+            final Subscription slow = node.subscribe(Start.oldest(), handler);
             TestCluster.await("the first command", () -> slow.poll(1) == 1);
             assertEquals(0, logged.count(SKIPPED), "no command is missing yet");
-            while (firstFrom(node, Start.beginning()) <= 2)
+            while (firstFrom(node, Start.oldest()) <= 2)
             {
                 CompletableFuture<Long> last = null;
                 for (int i = 0; i < 100; i++)
@@ -270,7 +270,7 @@ final class StartPositionsTest
 
             for (final OrderedLog log : List.of(node, client))
             {
-                for (final Start start : List.of(Start.beginning(), Start.time(Instant.EPOCH)))
+                for (final Start start : List.of(Start.oldest(), Start.time(Instant.EPOCH)))
                 {
                     final long warnings = logged.count(SKIPPED);
                     final long sequence = firstFrom(log, start);
@@ -278,7 +278,7 @@ final class StartPositionsTest
                     assertTrue(sequence >= oldest);
                     assertThrows(LogTruncatedException.class, () -> firstFrom(node, Start.sequence(sequence - 1)));
                 }
-                for (final Start start : List.of(Start.now(), Start.sequence(1)))
+                for (final Start start : List.of(Start.now(), Start.beginning()))
                 {
                     assertThrows(LogTruncatedException.class, () -> first(log.subscribe("early", start, handler)));
                 }
@@ -287,9 +287,11 @@ final class StartPositionsTest
             for (final OrderedLog log : List.of(node, client))
             {
                 final String name = log.getClass().getSimpleName();
-                assertTrue(first(log.subscribe(name, Start.beginning(), handler)).sequence() >= oldest);
+                assertThrows(LogTruncatedException.class, () -> first(log.subscribe(name, Start.beginning(), handler)));
+                assertThrows(LogTruncatedException.class, () -> first(log.subscribe(name, 1, handler)));
+                assertTrue(first(log.subscribe(name, Start.oldest(), handler)).sequence() >= oldest);
                 assertTrue(logged.count("the subscription '" + name + "' " + SKIPPED) > 0);
-                assertThrows(LogTruncatedException.class, () -> firstFrom(log, Start.sequence(1)));
+                assertThrows(LogTruncatedException.class, () -> firstFrom(log, Start.beginning()));
             }
         }
     }

@@ -116,7 +116,7 @@ public final class ConsumerGroup
         final List<GroupOffset> ends =
             start.kind() == Start.Kind.SEQUENCE ? topic.offsetsOf(partitions, Start.now()) : offsets;
         final boolean needsToken = isChosen && topic.isCompacted() && start.kind() != Start.Kind.NOW;
-        final Map<Integer, GroupOffset> stored = needsToken && start.kind() != Start.Kind.BEGINNING ?
+        final Map<Integer, GroupOffset> stored = needsToken && start.kind() != Start.Kind.OLDEST ?
             read("reset").offsets().stream()
             .collect(Collectors.toMap(StoredGroups.Entry::partition, StoredGroups.Entry::offset)) : Map.of();
         final Op[] steps = new Op[partitions.length];

@@ -26,7 +26,7 @@ public final class ConsumerOptions
 
     private final String group;
     private String name = "pid-" + ProcessHandle.current().pid();
-    private Start start = Start.beginning();
+    private Start start = Start.oldest();
     private Duration lease = Duration.ofSeconds(10);
     private Duration maxPollInterval = Duration.ofMinutes(5);
     private Duration commitInterval = Duration.ofSeconds(1);
@@ -77,7 +77,7 @@ public final class ConsumerOptions
 
     /**
      * Sets where a new group starts in each partition. An existing group resumes at its offsets. The default is
-     * {@link Start#beginning}. A time in the future is the same as {@link Start#now}. Partitions that are added later
+     * {@link Start#oldest}. A time in the future is the same as {@link Start#now}. Partitions that are added later
      * always start at their first record.
      */
     public ConsumerOptions withStart(final Start newStart)
@@ -147,16 +147,16 @@ public final class ConsumerOptions
      * Sets where the consumer continues if retention has deleted its next record. It logs and counts the records that
      * it skips. By default it skips nothing, and fails with {@link PartitionException}.
      *
-     * @param newStart {@link Start#beginning} for the oldest retained record, or {@link Start#now} for the end of the
+     * @param newStart {@link Start#oldest} for the oldest retained record, or {@link Start#now} for the end of the
      *                 partition.
      */
     public ConsumerOptions withStartWhenOvertaken(final Start newStart)
     {
         final Start.Kind kind = Objects.requireNonNull(newStart, "start must not be null").kind();
-        if (kind != Start.Kind.BEGINNING && kind != Start.Kind.NOW)
+        if (kind != Start.Kind.OLDEST && kind != Start.Kind.NOW)
         {
             throw new IllegalArgumentException(
-                "startWhenOvertaken=" + newStart + " must be Start.beginning() or Start.now()");
+                "startWhenOvertaken=" + newStart + " must be Start.oldest() or Start.now()");
         }
         return with(copy -> copy.startWhenOvertaken = newStart);
     }

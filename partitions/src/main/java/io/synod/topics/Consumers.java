@@ -70,10 +70,10 @@ final class Consumers
         }
     }
 
-    /** Returns the start offsets. {@link Start#beginning} needs no lookup, so it works for leaderless partitions. */
+    /** Returns the start offsets. {@link Start#oldest} needs no lookup, so it works for leaderless partitions. */
     private static List<GroupOffset> offsetsOf(final Topic topic, final Start start) throws InterruptedException
     {
-        return start.kind() != Start.Kind.BEGINNING ? topic.offsetsOf(topic.allPartitions(), start) :
+        return start.kind() != Start.Kind.OLDEST ? topic.offsetsOf(topic.allPartitions(), start) :
             IntStream.range(0, topic.partitions())
             .mapToObj(each -> GroupOffset.of(topic.partitionLog(each).logId(), GroupKeys.BEGINNING)).toList();
     }

@@ -188,7 +188,7 @@ class AlteredTopicsTest
     @Test
     void aTopicDoesNotGrowWhileAConsumerOfRelease010IsInAGroup() throws Exception
     {
-        topics.create("mixed", 1).get().group("g").reset(Start.beginning());
+        topics.create("mixed", 1).get().group("g").reset(Start.oldest());
         commit("mixed", Op.put(KEYS.consumerPrefix() + 7, new byte[]{'c'}));
 
         assertFails(Reason.REJECTED, "0.1.0 are in the groups [g]", () -> topics.increasePartitions("mixed", 2).get());

@@ -256,7 +256,7 @@ class CompactedFeedTest
 
         assertEquals("2:b=1", new Reader(
             offset, Topics.withCompaction(OPTIONS, Map.of(Compaction.STRICT, "false")), Optional.empty()).drain());
-        assertEquals("2:b=1", new Reader(offset, OPTIONS, Optional.of(Start.beginning())).drain());
+        assertEquals("2:b=1", new Reader(offset, OPTIONS, Optional.of(Start.oldest())).drain());
         assertEquals("", skipping.drain());
         assertEquals(log.end(), skipping.assignment.nextSequence());
     }

@@ -151,7 +151,7 @@ class CompressedTopicTest
         }
 
         final int[] delivered = new int[partitions];
-        try (TopicConsumer consumer = topic.consumer(ConsumerOptions.noGroup().withStart(Start.beginning()),
+        try (TopicConsumer consumer = topic.consumer(ConsumerOptions.noGroup().withStart(Start.oldest()),
             Codec.bytes(), record -> delivered[record.partition()]++))
         {
             while (IntStream.of(delivered).sum() < partitions * count)

@@ -208,7 +208,7 @@ class TopicListenerTest
             {
                 await(() -> listener.status().deadLetters() == 1);
             }
-            topic.group("g").reset(Start.beginning());
+            topic.group("g").reset(Start.oldest());
         }
         assertEquals(List.of("bad", "bad"), valuesOf(failed));
     }
@@ -463,8 +463,8 @@ class TopicListenerTest
     {
         final Topic topic = topics.create("short", 1, ONE_REPLICA.withRetentionBytes(0).withSnapshotInterval(1 << 16))
             .get();
-        topic.group("g").reset(Start.beginning());
-        topic.group("late").reset(Start.beginning());
+        topic.group("g").reset(Start.oldest());
+        topic.group("late").reset(Start.oldest());
         final String value = "x".repeat(1 << 16);
         // Almost fill the first file of 4 MiB, because each check below opens a consumer, which reads far ahead.
         send(topic, 0, Stream.generate(() -> value).limit(56).toArray(String[]::new));
@@ -478,7 +478,7 @@ class TopicListenerTest
 
         final List<Long> sequences = new CopyOnWriteArrayList<>();
         try (TopicListener listener = topic.listen(
-            GROUP.withStartWhenOvertaken(Start.beginning()), Codec.utf8(), record -> sequences.add(record.sequence())))
+            GROUP.withStartWhenOvertaken(Start.oldest()), Codec.utf8(), record -> sequences.add(record.sequence())))
         {
             await(() -> sequences.size() + listener.status().overtaken() == end - 1);
             assertTrue(listener.status().overtaken() > 0 && sequences.contains(end - 1));

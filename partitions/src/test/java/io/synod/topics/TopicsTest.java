@@ -346,7 +346,7 @@ class TopicsTest
         assertEquals(List.of("1", "2", "3"), consume(topic, GROUP, 3));
         topic.group("g").reset(Start.time(third));
         assertEquals(List.of("2", "3"), consume(topic, GROUP, 2));
-        topic.group("g").reset(Start.beginning());
+        topic.group("g").reset(Start.oldest());
         assertEquals(List.of("0", "1", "2", "3"), consume(topic, GROUP, 4));
         assertEquals(List.of("3"), consume(topic, ConsumerOptions.noGroup().withStart(Start.sequence(4)), 1));
         assertThrows(IllegalArgumentException.class, () -> topic.group("g").reset(Start.sequence(6)));

@@ -165,7 +165,7 @@ class TransformTest
     {
         create("reset", "a", "b");
         copyUntil("a", "b");
-        input.group("g").reset(Start.beginning());
+        input.group("g").reset(Start.oldest());
         send("c");
         copyUntil("a", "b", "c");
 

@@ -104,7 +104,7 @@ final class DamagedTopicsTest
         final Topic topic =
             Topics.on(client.logs()).create("split", 2, LogOptions.defaults().withReplicas(1)).get();
         send("split");
-        topic.group("g").reset(Start.beginning());
+        topic.group("g").reset(Start.oldest());
         final int groupsMember = memberOf("split/groups");
         final int down = memberOf("split/0") == groupsMember ? 1 : 0;
         final int member = memberOf("split/" + down);

@@ -291,7 +291,7 @@ class CompactedTopicsTest
         state.group("slow").reset(Start.sequence(3));
         assertSlowGroupFails();
 
-        state.group("slow").reset(Start.beginning());
+        state.group("slow").reset(Start.oldest());
         assertEquals(List.of("b=1"), consume(ConsumerOptions.group("slow"), 1));
     }
 
@@ -313,7 +313,7 @@ class CompactedTopicsTest
     @Test
     void aGroupAtTheBeginningStartsBeforeTheJournalForKafkaClients() throws Exception
     {
-        state.group("reset").reset(Start.beginning());
+        state.group("reset").reset(Start.oldest());
 
         assertEquals(0, cluster.consumer("group.id", "reset").committed(Set.of(STATE)).get(STATE).offset());
     }

@@ -314,7 +314,7 @@ class LargeRecordsTest
         }
         assertEquals(List.of(summary(large + 1, "next")), fetch("overtaken", 1, 1));
         assertEquals(large + 1, cluster.consumer().beginningOffsets(List.of(partition)).get(partition));
-        topic.group("g").reset(Start.beginning());
+        topic.group("g").reset(Start.oldest());
         assertEquals(large + 1, cluster.consumer("group.id", "g").committed(Set.of(partition)).get(partition).offset());
     }
 

@@ -97,7 +97,7 @@ final class LogSource<T> extends Source<Message<T>>
     void seek(final int partition, final long sequence)
     {
         close();
-        subscription = log.subscribe(sequence == Offset.OLDEST ? Start.beginning() : Start.sequence(sequence), handler);
+        subscription = log.subscribe(sequence == Offset.OLDEST ? Start.oldest() : Start.sequence(sequence), handler);
     }
 
     @Override

@@ -31,7 +31,7 @@ final class Positions
 
     static Offset of(final OrderedLog log, final Start start)
     {
-        if (start.kind() == Start.Kind.BEGINNING)
+        if (start.kind() == Start.Kind.OLDEST)
         {
             return before(log, Offset.OLDEST);
         }

@@ -22,7 +22,7 @@ public final class SinkBuilder<R>
     private final String name;
     private final Supplier<Source<R>> sources;
     private String table = "synod_offsets";
-    private Start start = Start.beginning();
+    private Start start = Start.oldest();
     private int batchSize = 1000;
     private int attempts = 5;
     private int maxConsecutiveSkips = 100;
@@ -60,7 +60,7 @@ public final class SinkBuilder<R>
     }
 
     /**
-     * Sets where a sink starts if the database has no offset for it. The default is {@link Start#beginning}. A time in
+     * Sets where a sink starts if the database has no offset for it. The default is {@link Start#oldest}. A time in
      * the future is the same as {@link Start#now}.
      */
     public SinkBuilder<R> from(final Start newStart)

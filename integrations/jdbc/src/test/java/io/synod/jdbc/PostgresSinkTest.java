@@ -232,7 +232,7 @@ class PostgresSinkTest extends AnyDatabaseTests
     {
         final long[] oldest = {end};
         try (Subscription subscription =
-            log.subscribe(Start.beginning(), Codec.bytes().handler(message -> oldest[0] = message.sequence())))
+            log.subscribe(Start.oldest(), Codec.bytes().handler(message -> oldest[0] = message.sequence())))
         {
             subscription.poll(1, Ledger.LONG);
         }

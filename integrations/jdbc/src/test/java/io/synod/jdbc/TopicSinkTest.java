@@ -327,7 +327,7 @@ class TopicSinkTest extends SinkFixture
             final CompletableFuture<byte[]> envelope = new CompletableFuture<>();
             try (Subscription raw =
                 stored.subscribe(
-                    Start.beginning(), Codec.bytes().handler(message -> envelope.complete(message.value()))))
+                    Start.oldest(), Codec.bytes().handler(message -> envelope.complete(message.value()))))
             {
                 raw.poll(1, Ledger.LONG);
             }

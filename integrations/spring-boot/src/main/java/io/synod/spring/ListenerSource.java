@@ -2,6 +2,7 @@
 package io.synod.spring;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -36,7 +37,8 @@ final class ListenerSource
     private final String errorPolicy;
     private final String log;
     private final String name;
-    private final Start from;
+    /** Empty for the default of a log or of a topic. */
+    private final Optional<Start> from;
     /** The log listener that was started last; null until the first start, and for a topic. */
     private volatile Listener lastListener;
 
@@ -59,9 +61,10 @@ final class ListenerSource
         name = resolve("name", annotation.name());
         from = switch (annotation.from())
         {
-            case BEGINNING -> Start.beginning();
-            case NOW -> Start.now();
-            case FIRST -> Start.sequence(1);
+            case DEFAULT -> Optional.empty();
+            case BEGINNING -> Optional.of(Start.beginning());
+            case OLDEST -> Optional.of(Start.oldest());
+            case NOW -> Optional.of(Start.now());
         };
 
         require(isTopic() || (group + concurrency + maxBatch + options).isEmpty(),
@@ -121,11 +124,12 @@ final class ListenerSource
         final OrderedLog source = log.isEmpty() ? cluster.mainLog() : cluster.log(log);
         final ErrorPolicy policy =
             errorPolicy.isEmpty() ? ErrorPolicy.stop() : beans.getBean(errorPolicy, ErrorPolicy.class);
+        final Start start = from.orElse(Start.beginning());
         // Spring can stop and restart a context. A listener without a name then continues where it stopped.
-        final boolean continues = lastListener != null && (hasHandled || from.kind() == Start.Kind.NOW);
+        final boolean continues = lastListener != null && (hasHandled || start.kind() == Start.Kind.NOW);
         final Listener listener = name.isEmpty() ?
-            source.listen(continues ? Start.sequence(lastListener.nextSequence()) : from, codec, policy, handler) :
-            source.listen(name, from, codec, policy, handler);
+            source.listen(continues ? Start.sequence(lastListener.nextSequence()) : start, codec, policy, handler) :
+            source.listen(name, start, codec, policy, handler);
         lastListener = listener;
         return new Run(listener::status, listener);
     }
@@ -147,7 +151,7 @@ final class ListenerSource
         all = concurrency.isEmpty() ? all : all.withThreads(Integer.parseInt(concurrency));
         all = maxBatch.isEmpty() ? all : all.withMaxBatch(Integer.parseInt(maxBatch));
         all = errorPolicy.isEmpty() ? all : all.withErrorPolicy(beans.getBean(errorPolicy, ErrorPolicy.class));
-        all = from.kind() == Start.Kind.BEGINNING ? all : all.withStart(from);
+        all = from.isEmpty() ? all : all.withStart(from.get());
         // Spring's shutdown hook stops the listener, in the right lifecycle phase.
         return all.withoutShutdownHook();
     }

@@ -90,19 +90,21 @@ public @interface SynodListener
      *
      * @return the start.
      */
-    From from() default From.BEGINNING;
+    From from() default From.DEFAULT;
 
     /** The start of a listener that has no saved position. */
     enum From
     {
-        /** The oldest retained command. The listener logs a warning if that is not the first command. */
-        BEGINNING,
-        /** The end of the log. Application startup waits for a leader, and fails if there is none for 30 seconds. */
-        NOW,
         /**
-         * Command 1, for a listener that rebuilds state. The listener stops if retention has deleted that command. With
-         * a name, application startup waits for a leader, as for {@link #NOW}.
+         * {@link #BEGINNING} for a log. For a topic, the start of its {@link SynodListener#options}, which is
+         * {@link #OLDEST} unless they set another.
          */
-        FIRST
+        DEFAULT,
+        /** The first command or record. The listener stops if retention has deleted it. */
+        BEGINNING,
+        /** The oldest command or record that retention has kept. */
+        OLDEST,
+        /** The end of the log. Application startup waits for a leader, and fails if there is none for 30 seconds. */
+        NOW
     }
 }

@@ -100,7 +100,7 @@ class StarterTest
 
     static final class Rebuilding extends Recorder
     {
-        @SynodListener(from = From.FIRST)
+        @SynodListener
         void onText(final String text)
         {
             calls.add(text);

@@ -99,7 +99,7 @@ final class KeyedLoad
         final AtomicLong sequence = new AtomicLong();
         final AtomicLong records = new AtomicLong();
         try (TopicConsumer consumer =
-            topic.consumer(ConsumerOptions.noGroup().withStart(Start.beginning()), Codec.bytes(), record ->
+            topic.consumer(ConsumerOptions.noGroup().withStart(Start.oldest()), Codec.bytes(), record ->
             {
                 final long number = ByteBuffer.wrap(record.value()).getLong();
                 found[(int)ByteBuffer.wrap(record.keyBytes()).getLong()] =

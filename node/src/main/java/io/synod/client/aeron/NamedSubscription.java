@@ -56,7 +56,7 @@ public final class NamedSubscription extends WaitingSubscription
     /** Null until the position is known. */
     private volatile Subscription commands;
     private boolean hasDeliveredNothing;
-    private volatile boolean needsFirstCommand;
+    private volatile boolean allowsOldest;
     private boolean isReadingFromPeers;
     private long savedNs;
     private long workedNs;
@@ -94,10 +94,10 @@ public final class NamedSubscription extends WaitingSubscription
         connection.pollInBackgroundWith(use, this::pollInBackground);
     }
 
-    /** Makes a subscription at position 1 fail if command 1 is truncated, instead of skipping ahead. */
-    public void requireFirstCommand()
+    /** Lets a subscription at position 1 start at the oldest retained command. Call this before the first poll. */
+    public void allowOldest()
     {
-        needsFirstCommand = true;
+        allowsOldest = true;
     }
 
     @Override
@@ -258,7 +258,7 @@ public final class NamedSubscription extends WaitingSubscription
         }
         catch (final LogTruncatedException ex)
         {
-            hasDeliveredNothing &= !needsFirstCommand;
+            hasDeliveredNothing &= allowsOldest;
             if (!hasDeliveredNothing && (peersReader == null || isReadingFromPeers))
             {
                 throw ex;

@@ -49,7 +49,7 @@ public record Starts(OrderedLog log, Supplier<RemoteClient> clients, int memberI
         {
             return log.subscribe(sequence, handler);
         }
-        final Start from = sequence == 1 ? Start.beginning() : Start.sequence(sequence);
+        final Start from = sequence == 1 ? Start.oldest() : Start.sequence(sequence);
         return new FromTime(timeNs(start), handler, filter -> log.subscribe(from, filter));
     }
 
@@ -62,16 +62,22 @@ public record Starts(OrderedLog log, Supplier<RemoteClient> clients, int memberI
             throw new IllegalArgumentException("the cluster stores the position of the subscription '" + name +
                 "', so it cannot start at " + start + ": omit the name, or use Start.sequence");
         }
-        final long sequence = start.kind() == Start.Kind.BEGINNING ? 0 : firstPosition(name, start);
+        final boolean isAtFront = start.equals(Start.beginning()) || start.equals(Start.oldest());
+        final long sequence = isAtFront ? 0 : firstPosition(name, start);
         if (sequence != 0 && start.kind() == Start.Kind.TIME)
         {
-            return new FromTime(timeNs(start), handler, filter -> log.subscribe(name, sequence, filter));
+            return new FromTime(timeNs(start), handler, filter -> open(name, start, sequence, filter));
         }
-        final Subscription subscription = log.subscribe(name, Math.max(1, sequence), handler);
-        final boolean isExact = start.kind() == Start.Kind.NOW || start.kind() == Start.Kind.SEQUENCE;
-        if (isExact && subscription instanceof NamedSubscription named)
+        return open(name, start, Math.max(1, sequence), handler);
+    }
+
+    private Subscription open(final String name, final Start start, final long sequence, final CommandHandler handler)
+    {
+        final Subscription subscription = log.subscribe(name, sequence, handler);
+        final boolean acceptsLoss = start.kind() == Start.Kind.OLDEST || start.kind() == Start.Kind.TIME;
+        if (acceptsLoss && subscription instanceof NamedSubscription named)
         {
-            named.requireFirstCommand();
+            named.allowOldest();
         }
         return subscription;
     }

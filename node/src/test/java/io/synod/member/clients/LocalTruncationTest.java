@@ -102,7 +102,7 @@ final class LocalTruncationTest
 
         assertEquals("command 2 is no longer in the log, which starts at command 8, because retention has deleted " +
             "it. If your state depends on the missing commands, load a snapshot of it and subscribe from the " +
-            "command after that. Otherwise subscribe from Start.beginning(), or move a named subscription to a " +
+            "command after that. Otherwise subscribe from Start.oldest(), or move a named subscription to a " +
             "later sequence", gone.getMessage());
         assertEquals(2, subscription.nextSequence());
         subscription.close();

@@ -145,8 +145,8 @@ final class TailRun
             isPrinted[0] = true;
         };
         return withSubscription(
-            () -> start == null ?
-                log.subscribe(name, Math.max(1, fromSequence), flushing) : log.subscribe(name, start, flushing),
+            () -> fromSequence != FIRST_KEPT ? log.subscribe(name, fromSequence, flushing) :
+                log.subscribe(name, start == null ? Start.oldest() : start, flushing),
             open ->
             {
                 final int exitCode = print(open, limit, endSequence);

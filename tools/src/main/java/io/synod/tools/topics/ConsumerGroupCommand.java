@@ -276,7 +276,7 @@ public final class ConsumerGroupCommand extends CommandGroup
         @Override
         int run(final Topics topics) throws InterruptedException
         {
-            final List<Start> starts = Stream.of(isToBeginning ? Start.beginning() : null, isToEnd ? Start.now() : null,
+            final List<Start> starts = Stream.of(isToBeginning ? Start.oldest() : null, isToEnd ? Start.now() : null,
                 sequence == null ? null : Start.sequence(sequence), time == null ? null : Start.time(time))
                 .filter(Objects::nonNull).toList();
             if (starts.size() + (isToUnread ? 1 : 0) != 1)

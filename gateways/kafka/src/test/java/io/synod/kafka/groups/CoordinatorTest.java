@@ -396,7 +396,7 @@ class CoordinatorTest
             gateway.commit(Messages.commit("g", "changing", List.of(Messages.offset(1, 7, "")))));
 
         topic.producer(Codec.utf8()).send(ProducerRecord.of("k", "x").withPartition(0)).get();
-        topic.group("g").reset(0, Start.beginning());
+        topic.group("g").reset(0, Start.oldest());
         final OffsetFetchResponsePartition reset =
             gateway.fetch(Messages.fetch("g", "changing", List.of(0))).topics().get(0).partitions().get(0);
         assertEquals("100", reset.committedOffset() + reset.metadata());

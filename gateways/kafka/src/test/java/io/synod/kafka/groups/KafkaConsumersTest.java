@@ -289,7 +289,7 @@ class KafkaConsumersTest
         KafkaCluster.await("no consumers", () -> topic.group("turns").status().orElseThrow().consumers().isEmpty());
         assertEquals(13,
             offsetsOf(cluster.admin(), "turns").values().stream().mapToLong(OffsetAndMetadata::offset).sum());
-        topic.group("turns").reset(Start.beginning());
+        topic.group("turns").reset(Start.oldest());
         seen.clear();
         pollUntil(() -> seen.size() >= 13, List.of(member("turns", "turns", "auto.offset.reset", "none")));
         assertSeenOnce(13);

@@ -102,7 +102,7 @@ class JavaTransactionsTest
     {
         final List<String> values = new ArrayList<>();
         try (TopicConsumer consumer = topic.consumer(
-            ConsumerOptions.noGroup().withStart(Start.beginning()), Codec.utf8(), record -> values.add(record.value())))
+            ConsumerOptions.noGroup().withStart(Start.oldest()), Codec.utf8(), record -> values.add(record.value())))
         {
             KafkaCluster.await(
                 count + " records", () -> consumer.poll(count, Duration.ofMillis(100)) >= 0 && values.size() >= count);

@@ -240,7 +240,7 @@ class TransactionRequestsTest
         topic.producer(Codec.utf8()).send("key", "end").get();
         final List<String> values = new ArrayList<>();
         try (TopicConsumer consumer = topic.consumer(
-            ConsumerOptions.noGroup().withStart(Start.beginning()), Codec.utf8(), record -> values.add(record.value())))
+            ConsumerOptions.noGroup().withStart(Start.oldest()), Codec.utf8(), record -> values.add(record.value())))
         {
             KafkaCluster.await(
                 "the end", () -> consumer.poll(100, Duration.ofMillis(100)) > 0 && values.contains("end"));
@@ -368,7 +368,7 @@ class TransactionRequestsTest
         try (Store groups = Store.on(cluster.node(0).logs().log(name + "/groups")))
         {
             groups.put(new GroupKeys(name).hold(), new byte[0]).get();
-            topic.group(name).reset(Start.beginning());
+            topic.group(name).reset(Start.oldest());
             assertTrue(groups.get(new GroupKeys(name).hold()).get().isEmpty());
         }
     }

@@ -9,14 +9,14 @@ import java.time.Duration;
  * the requested command was truncated, it warns and subscribes again at the log's first command. Once a command has
  * been delivered, a truncation would leave a gap, so the exception is passed to the caller.
  */
-final class FromBeginning extends DelegatingSubscription
+final class FromOldest extends DelegatingSubscription
 {
     private final OrderedLog log;
     private final CommandHandler handler;
     private long fromSequence = 1;
     private boolean hasDelivered;
 
-    FromBeginning(final OrderedLog log, final CommandHandler handler)
+    FromOldest(final OrderedLog log, final CommandHandler handler)
     {
         this.log = log;
         this.handler = (sequence, timeNs, sessionId, buffer, offset, length) ->
