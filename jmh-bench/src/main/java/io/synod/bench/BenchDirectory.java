@@ -8,8 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-import org.agrona.IoUtil;
-
 import io.synod.ReplicatedStateMachine;
 import io.synod.journal.DiskStorage;
 import io.synod.journal.Durability;
@@ -19,6 +17,7 @@ import io.synod.journal.MappedJournal;
 import io.synod.node.IdleMode;
 import io.synod.node.NodeBuilder;
 import io.synod.node.SynodNode;
+import io.synod.support.FileTrees;
 import io.synod.testkit.LoopbackPorts;
 
 /**
@@ -73,7 +72,7 @@ record BenchDirectory(Path path)
 
     void delete()
     {
-        IoUtil.delete(path.toFile(), false);
+        FileTrees.deleteUnchecked(path);
     }
 
     /** Starts a one-member cluster that does not fsync and whose threads never sleep. The state machine may be null. */

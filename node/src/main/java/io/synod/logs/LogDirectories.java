@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 
 import io.synod.LogOptions;
 import io.synod.backup.Disks;
-import io.synod.environment.FileTrees;
 import io.synod.environment.NodeEnvironment;
 import io.synod.journal.DiskReserves;
 import io.synod.journal.DiskStorage;
@@ -22,6 +21,7 @@ import io.synod.journal.StorageFault;
 import io.synod.journal.WriteAhead;
 import io.synod.member.config.MemberConfig;
 import io.synod.member.membership.ChecksummedText;
+import io.synod.support.FileTrees;
 import io.synod.system.PortableFiles;
 
 /**

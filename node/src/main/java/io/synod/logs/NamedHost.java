@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.synod.clock.ClusterClock;
-import io.synod.environment.FileTrees;
 import io.synod.member.Member;
 import io.synod.spi.ReplicaHost;
+import io.synod.support.FileTrees;
 
 /** The {@link ReplicaHost} of a named log's replica. */
 final class NamedHost implements ReplicaHost

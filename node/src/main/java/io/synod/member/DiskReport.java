@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-import io.synod.environment.FileTrees;
 import io.synod.journal.JournalReader;
 import io.synod.journal.OpenDirectory;
 import io.synod.member.config.MemberConfig;
@@ -18,6 +17,7 @@ import io.synod.retention.LowDiskDetector;
 import io.synod.retention.RetentionConfig;
 import io.synod.retention.SizeCap;
 import io.synod.snapshot.SnapshotStore;
+import io.synod.support.FileTrees;
 import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.NamedLogsStatus;

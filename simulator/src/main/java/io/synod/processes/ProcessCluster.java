@@ -15,13 +15,12 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-import org.agrona.IoUtil;
-
 import io.synod.node.NodeReport;
 import io.synod.node.SynodClient;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Role;
+import io.synod.support.FileTrees;
 import io.synod.testkit.ClusterLauncher;
 import io.synod.testkit.JavaProcess;
 
@@ -81,7 +80,7 @@ public final class ProcessCluster implements AutoCloseable
         for (int memberId = 0; memberId < plan.size; memberId++)
         {
             // An earlier cluster may have used the same directory.
-            IoUtil.delete(launcher.dataOf(memberId).toFile(), true);
+            FileTrees.tryDelete(launcher.dataOf(memberId));
             Files.deleteIfExists(launcher.logOf(memberId));
         }
         launcher.startAll();

@@ -16,7 +16,6 @@ import org.agrona.LangUtil;
 
 import io.synod.backup.Disks;
 import io.synod.backup.Restore;
-import io.synod.environment.FileTrees;
 import io.synod.journal.DiskReserves;
 import io.synod.journal.Incarnation;
 import io.synod.journal.JournalConfig;
@@ -31,6 +30,7 @@ import io.synod.member.membership.KnownMembers;
 import io.synod.member.membership.MembershipFile;
 import io.synod.port.Journal;
 import io.synod.snapshot.SnapshotStorage;
+import io.synod.support.FileTrees;
 
 /**
  * A node's data directory. Small files are on a file system in memory, on which each write is durable at once. A

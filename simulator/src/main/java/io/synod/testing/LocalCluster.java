@@ -19,7 +19,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.agrona.CloseHelper;
-import org.agrona.IoUtil;
 
 import io.synod.MachineKind;
 import io.synod.ReplicatedStateMachine;
@@ -31,6 +30,7 @@ import io.synod.node.NodeBuilder;
 import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
 import io.synod.protocol.ConfigException;
+import io.synod.support.FileTrees;
 import io.synod.testkit.LoopbackPorts;
 
 /**
@@ -316,7 +316,7 @@ public final class LocalCluster implements AutoCloseable
             parts.addAll(clients);
             Arrays.stream(nodes).filter(Objects::nonNull).forEach(parts::add);
         }
-        parts.add(() -> IoUtil.delete(directory.toFile(), false));
+        parts.add(() -> FileTrees.deleteUnchecked(directory));
         Closing.closeAll(parts.toArray(new AutoCloseable[0]));
     }
 

@@ -15,7 +15,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import org.agrona.BitUtil;
-import org.agrona.IoUtil;
 
 import io.synod.LogOptions;
 import io.synod.MachineContext;
@@ -29,6 +28,7 @@ import io.synod.logs.LogDirectories;
 import io.synod.logs.LogPlan;
 import io.synod.protocol.ConfigException;
 import io.synod.retention.Survivor;
+import io.synod.support.FileTrees;
 
 /**
  * One log of a backup or of a data directory. It is also the context of the state machines that replay it.
@@ -105,7 +105,7 @@ record StoredLog(Path location, int logId, String logName, LogOptions options) i
         }
         finally
         {
-            IoUtil.delete(scratch.toFile(), false);
+            FileTrees.deleteUnchecked(scratch);
         }
     }
 

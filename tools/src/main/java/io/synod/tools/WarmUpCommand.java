@@ -19,12 +19,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
-import org.agrona.IoUtil;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 import io.synod.processes.FreePorts;
 import io.synod.support.Daemon;
+import io.synod.support.FileTrees;
 import io.synod.testkit.LoopbackPorts;
 
 /**
@@ -72,7 +72,7 @@ final class WarmUpCommand implements Callable<Integer>
         {
             input.sink().close();
             member.get(STOP_SECONDS, TimeUnit.SECONDS);
-            IoUtil.delete(directory.toFile(), true);
+            FileTrees.tryDelete(directory);
         }
     }
 

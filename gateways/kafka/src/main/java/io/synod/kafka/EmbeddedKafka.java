@@ -17,7 +17,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
 
 import org.agrona.CloseHelper;
-import org.agrona.IoUtil;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 import io.synod.SynodException;
@@ -25,6 +24,7 @@ import io.synod.connections.ConnectionThreads;
 import io.synod.failure.Reason;
 import io.synod.node.SynodNode;
 import io.synod.protocol.ConfigException;
+import io.synod.support.FileTrees;
 
 /**
  * A broker for tests: one member and its gateway in this JVM, on free loopback ports and in a temporary directory.
@@ -157,7 +157,7 @@ public final class EmbeddedKafka implements AutoCloseable
         {
             if (directory != null)
             {
-                IoUtil.delete(directory.toFile(), true);
+                FileTrees.tryDelete(directory);
             }
         }
     }

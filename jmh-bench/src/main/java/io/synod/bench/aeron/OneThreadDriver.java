@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.aeron;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.SocketOption;
@@ -16,11 +15,11 @@ import io.aeron.RethrowingErrorHandler;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import org.agrona.CloseHelper;
-import org.agrona.IoUtil;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.NoOpLock;
 
 import io.synod.bench.system.ClusterSetup;
+import io.synod.support.FileTrees;
 
 /** A media driver and its client, both run by the thread that calls {@link #doWork()}, without any handoff. */
 public final class OneThreadDriver implements AutoCloseable
@@ -92,7 +91,7 @@ public final class OneThreadDriver implements AutoCloseable
     {
         for (int memberId = 0; memberId < setup.members(); memberId++)
         {
-            IoUtil.delete(new File(directory(setup, memberId)), true);
+            FileTrees.tryDelete(Path.of(directory(setup, memberId)));
         }
     }
 

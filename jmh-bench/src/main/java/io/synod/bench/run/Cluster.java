@@ -18,7 +18,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.agrona.CloseHelper;
-import org.agrona.IoUtil;
 
 import io.synod.bench.aeron.OneThreadDriver;
 import io.synod.bench.load.BusMain;
@@ -32,6 +31,7 @@ import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.EmbeddedContender;
 import io.synod.node.SynodClient;
 import io.synod.protocol.ConfigException;
+import io.synod.support.FileTrees;
 import io.synod.testkit.ClusterLauncher;
 import io.synod.testkit.JavaProcess;
 import io.synod.testkit.LoopbackPorts;
@@ -117,7 +117,7 @@ final class Cluster implements AutoCloseable
 
     void deleteFiles()
     {
-        IoUtil.delete(setup.directory().toFile(), false);
+        FileTrees.deleteUnchecked(setup.directory());
     }
 
     String name()

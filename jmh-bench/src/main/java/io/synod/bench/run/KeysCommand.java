@@ -13,7 +13,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-import org.agrona.IoUtil;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -26,6 +25,7 @@ import io.synod.snapshot.SnapshotStore;
 import io.synod.snapshot.SnapshotWriter;
 import io.synod.store.engine.Keyspace;
 import io.synod.store.engine.KeyspaceView;
+import io.synod.support.FileTrees;
 
 import static io.synod.bench.run.Text.format;
 
@@ -77,7 +77,7 @@ final class KeysCommand extends Scenario
         }
         finally
         {
-            IoUtil.delete(storage.directory().getParent().toFile(), true);
+            FileTrees.tryDelete(storage.directory().getParent());
         }
     }
 

@@ -9,7 +9,6 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 
 import org.agrona.CloseHelper;
-import org.agrona.IoUtil;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -19,6 +18,7 @@ import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.ClusterSetup.FailOver;
 import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
+import io.synod.support.FileTrees;
 
 import static io.synod.bench.run.Text.header;
 
@@ -68,7 +68,7 @@ final class ListenerCommand extends Scenario
         finally
         {
             CloseHelper.closeAll(nodes);
-            IoUtil.delete(setup.directory().toFile(), true);
+            FileTrees.tryDelete(setup.directory());
         }
     }
 

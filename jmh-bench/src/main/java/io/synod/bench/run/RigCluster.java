@@ -11,12 +11,12 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 import org.agrona.CloseHelper;
-import org.agrona.IoUtil;
 
 import io.synod.bench.load.Child;
 import io.synod.bench.network.Rig;
 import io.synod.bench.network.RigMember;
 import io.synod.bench.network.RigWriter;
+import io.synod.support.FileTrees;
 import io.synod.testkit.ClusterLauncher;
 
 /**
@@ -124,6 +124,6 @@ final class RigCluster implements AutoCloseable
     {
         // Stop the processes cleanly, because a killed process would leave its buffers in shared memory.
         CloseHelper.closeAll(() -> CloseHelper.closeAll(clients), launcher::stopAll, launcher);
-        IntStream.range(0, Rig.MEMBERS).forEach(id -> IoUtil.delete(launcher.dataOf(id).toFile(), true));
+        IntStream.range(0, Rig.MEMBERS).forEach(id -> FileTrees.tryDelete(launcher.dataOf(id)));
     }
 }

@@ -6,11 +6,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import org.agrona.CloseHelper;
-import org.agrona.IoUtil;
 
 import io.synod.bench.load.Child;
 import io.synod.bench.network.Rig;
 import io.synod.bench.network.RigWriter;
+import io.synod.support.FileTrees;
 import io.synod.testkit.ClusterLauncher;
 
 /** Three etcd members with default options on a {@link Rig} (an emulated WAN), and a client on the leader's host. */
@@ -76,6 +76,6 @@ final class RigEtcd implements AutoCloseable
             client.kill();
         }
         CloseHelper.closeAll(client, launcher::stopAll, launcher);
-        IntStream.range(0, Rig.MEMBERS).forEach(id -> IoUtil.delete(launcher.dataOf(id).toFile(), true));
+        IntStream.range(0, Rig.MEMBERS).forEach(id -> FileTrees.tryDelete(launcher.dataOf(id)));
     }
 }

@@ -10,9 +10,8 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
-import org.agrona.IoUtil;
-
 import io.synod.bench.load.Child;
+import io.synod.support.FileTrees;
 
 import static io.synod.bench.run.Text.format;
 import static io.synod.bench.run.Text.secondsSince;
@@ -46,7 +45,7 @@ record Startup(List<Path> scripts, Path directory, BiConsumer<String, String> ro
                     Metric.median(ofScript, Sample::seconds), Metric.median(ofScript, Sample::cpuSeconds),
                     Metric.median(ofScript, Sample::residentMib)));
         });
-        IoUtil.delete(directory.toFile(), false);
+        FileTrees.deleteUnchecked(directory);
     }
 
     private Sample start(final int script, final int port) throws IOException

@@ -25,7 +25,6 @@ import io.synod.catalog.ImportSource;
 import io.synod.catalog.LogMembership;
 import io.synod.catalog.Replicas;
 import io.synod.diagnosis.StatusFormat;
-import io.synod.environment.FileTrees;
 import io.synod.journal.DiskStorage;
 import io.synod.logs.LogDirectories;
 import io.synod.logs.LogPlan;
@@ -35,6 +34,7 @@ import io.synod.member.config.MemberConfig;
 import io.synod.member.peers.FeatureLevel;
 import io.synod.protocol.MemberSet;
 import io.synod.spi.ReservedProperties;
+import io.synod.support.FileTrees;
 
 /**
  * Writes the directory of a founder (an initial replica) whose log starts from a backup ({@link ImportSource}). Imports

@@ -16,9 +16,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-import org.agrona.IoUtil;
-
 import io.synod.SnapshotFiles;
+import io.synod.support.FileTrees;
 import io.synod.system.OperatingSystem;
 
 /**
@@ -163,7 +162,7 @@ final class SegmentFiles
                 paths.add(directory);
             }
         }
-        paths.forEach(path -> IoUtil.delete(path.toFile(), true));
+        paths.forEach(FileTrees::tryDelete);
     }
 
     /** Writes pinned files to a snapshot. It verifies the new ones first, because the log is truncated afterward. */
@@ -186,7 +185,7 @@ final class SegmentFiles
         }
         finally
         {
-            IoUtil.delete(links.toFile(), true);
+            FileTrees.tryDelete(links);
         }
     }
 

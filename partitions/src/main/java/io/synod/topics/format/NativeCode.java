@@ -6,8 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-import org.agrona.IoUtil;
-
+import io.synod.support.FileTrees;
 import io.synod.support.TemporaryFiles;
 
 /**
@@ -86,7 +85,7 @@ final class NativeCode
         {
             System.clearProperty(directoryProperty);
             // The loaded code stays mapped.
-            IoUtil.delete(directory.toFile(), true);
+            FileTrees.tryDelete(directory);
         }
     }
 

@@ -8,8 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-import org.agrona.IoUtil;
-
 import io.synod.CommandHandler;
 import io.synod.LogOptions;
 import io.synod.ReplicatedStateMachine;
@@ -23,6 +21,7 @@ import io.synod.node.NodeConfig;
 import io.synod.recovery.copy.LogCopy;
 import io.synod.retention.Survivor;
 import io.synod.spi.PartitionMarks;
+import io.synod.support.FileTrees;
 import io.synod.tools.backup.BackupSet;
 import io.synod.tools.backup.StoredBackup;
 import io.synod.topics.format.TopicLogs;
@@ -194,7 +193,7 @@ final class BackedUpCopy implements LogCopy
         }
         finally
         {
-            IoUtil.delete(scratch.toFile(), true);
+            FileTrees.tryDelete(scratch);
         }
     }
 }

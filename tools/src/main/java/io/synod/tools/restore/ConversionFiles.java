@@ -10,8 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-import org.agrona.IoUtil;
-
 import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.backup.BackupHead;
@@ -20,6 +18,7 @@ import io.synod.backup.BackupWriter;
 import io.synod.journal.DiskStorage;
 import io.synod.retention.AddedMachine;
 import io.synod.spi.PartitionMarks;
+import io.synod.support.FileTrees;
 import io.synod.system.PortableFiles;
 import io.synod.tools.backup.BackupSet;
 import io.synod.tools.backup.StoredBackup;
@@ -94,7 +93,7 @@ record ConversionFiles(Path directory, TopicLogs names)
         {
             throw new IOException("the log " + original.missing().get(0) + " was dropped during the backup");
         }
-        IoUtil.delete(converted().toFile(), true);
+        FileTrees.tryDelete(converted());
         DiskStorage.makeDirectory(converted());
         final List<StoredBackup> newestFirst = new ArrayList<>();
         for (int number = 0; Files.exists(backup(number)); number++)
@@ -148,7 +147,7 @@ record ConversionFiles(Path directory, TopicLogs names)
         }
         finally
         {
-            IoUtil.delete(scratch.toFile(), true);
+            FileTrees.tryDelete(scratch);
         }
     }
 
@@ -178,7 +177,7 @@ record ConversionFiles(Path directory, TopicLogs names)
 
     void finish() throws IOException
     {
-        IoUtil.delete(converted().toFile(), true);
+        FileTrees.tryDelete(converted());
         Files.move(directory.resolve(UNFINISHED), directory.resolve(FINISHED));
     }
 

@@ -6,19 +6,20 @@ import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.Set;
 import java.util.stream.Stream;
 
 import io.aeron.CncFileDescriptor;
 import org.agrona.CloseHelper;
-import org.agrona.IoUtil;
 
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.ConfigException.Prospect;
+import io.synod.support.FileTrees;
+import io.synod.support.PrivateFiles;
 import io.synod.support.TemporaryFiles;
 import io.synod.transport.driver.DriverContexts;
 import io.synod.transport.driver.EmbeddedDriver;
@@ -94,7 +95,7 @@ final class DriverDirectory
         for (int i = 0; i < ATTEMPTS; i++)
         {
             // The driver creates a world-readable directory, so put that inside a private directory.
-            final Path own = createPrivate(newName(base, prefix));
+            final Path own = PrivateFiles.createDirectory(newName(base, prefix));
             final DirectoryLock lock = lockNew(own);
             if (lock != null)
             {
@@ -144,8 +145,7 @@ final class DriverDirectory
                 throw new ConfigException(Prospect.LATER, "transport.driverDirectory=" + configured +
                     " has a running media driver: use a different directory, or set driverMode=EXTERNAL");
             }
-            deleteDriverFile(directory);
-            IoUtil.delete(directory.toFile(), false);
+            FileTrees.delete(directory);
             lock.writeOwner();
             taken = new DriverDirectory(null, directory.toString(), lockFile, lock);
             return taken;
@@ -198,6 +198,11 @@ final class DriverDirectory
             {
                 throw new ConfigException("transport.driverDirectory=" + configured + " is deleted and recreated by " +
                     "the media driver, but " + parent + " is not writable: specify a directory with a writable parent");
+            }
+            if (!PrivateFiles.isOwn(directory))
+            {
+                throw new ConfigException("transport.driverDirectory=" + configured + " belongs to another user, " +
+                    "who could read its buffers: specify a directory that does not exist");
             }
         }
         catch (final IOException ex)
@@ -272,15 +277,6 @@ final class DriverDirectory
         return new DriverDirectory(null, new File(directory).getAbsolutePath(), null, null);
     }
 
-    private static Path createPrivate(final Path path) throws IOException
-    {
-        final boolean isPosix = path.getFileSystem().supportedFileAttributeViews().contains("posix");
-        return isPosix ?
-            Files.createDirectory(path, PosixFilePermissions.asFileAttribute(
-                PosixFilePermissions.fromString("rwx------"))) :
-            Files.createDirectory(path);
-    }
-
     /** Prefers memory. A small memory file system is the last resort, because streams fail when it is full. */
     private static Path baseOf(final Path temporary)
     {
@@ -304,7 +300,7 @@ final class DriverDirectory
         return MEMORY;
     }
 
-    /** Deletes the directories of killed processes, which would otherwise fill up the memory. */
+    /** Deletes the directories of this user's killed processes, which would otherwise fill up the memory. */
     private static void deleteLeftOvers(final Path base, final String prefix)
     {
         try (DirectoryStream<Path> candidates = Files.newDirectoryStream(base, prefix + "*-*"))
@@ -330,7 +326,8 @@ final class DriverDirectory
     private static void deleteIfDead(final Path candidate, final String prefix) throws IOException
     {
         final String pidAndSuffix = candidate.getFileName().toString().substring(prefix.length());
-        if (!pidAndSuffix.matches("[0-9]{1,18}-[0-9a-f]+") || !Files.isDirectory(candidate) ||
+        // Any user can create this name, and could swap what is below it for links while it is being deleted.
+        if (!pidAndSuffix.matches("[0-9]{1,18}-[0-9a-f]+") || !isOwnDirectory(candidate) ||
             isOfEarlierVersion(candidate, Long.parseLong(pidAndSuffix.substring(0, pidAndSuffix.indexOf('-')))))
         {
             return;
@@ -347,10 +344,43 @@ final class DriverDirectory
             // an open file, and so keeps only those leftovers, which take no space.
             dead = Files.exists(candidate.resolve(DRIVER)) ?
                 candidate : Files.move(candidate, newName(candidate.getParent(), prefix));
-            deleteDriverFile(dead.resolve(DRIVER));
-            IoUtil.delete(dead.resolve(DRIVER).toFile(), true);
+            FileTrees.delete(dead.resolve(DRIVER));
         }
-        IoUtil.delete(dead.toFile(), true);
+        FileTrees.delete(dead);
+    }
+
+    private static boolean isOwnDirectory(final Path path) throws IOException
+    {
+        return Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) && PrivateFiles.isOwn(path);
+    }
+
+    /** The topmost directory that this class deletes. Its parent may be open to all users. */
+    private Path root()
+    {
+        return own != null ? own : Path.of(driver);
+    }
+
+    /** Closes a configured directory to other users, after the driver has created it with the umask's permissions. */
+    void restrict()
+    {
+        try
+        {
+            checkOwner();
+            PrivateFiles.restrictDirectory(root());
+        }
+        catch (final IOException ex)
+        {
+            throw new ConfigException("the media driver's directory " + driver + " cannot be made private: " + ex +
+                "; set transport.driverDirectory to a directory whose parent only this user can write to");
+        }
+    }
+
+    private void checkOwner() throws IOException
+    {
+        if (!isOwnDirectory(root()))
+        {
+            throw new IOException(root() + " is no longer a directory of this user");
+        }
     }
 
     /**
@@ -386,10 +416,12 @@ final class DriverDirectory
         {
             return false;
         }
-        if (own != null && !Files.exists(own))
+        if (!Files.exists(root()))
         {
-            createPrivate(own);
+            Files.createDirectories(root().getParent());
+            PrivateFiles.createDirectory(root());
         }
+        checkOwner();
         if (!isLocked)
         {
             // Another process would treat a directory without a lock as a leftover, and delete it.
@@ -407,44 +439,39 @@ final class DriverDirectory
         }
         if (!Files.exists(cnc))
         {
-            deleteDriverFile(Path.of(driver));
+            Files.deleteIfExists(cnc);
             Files.createSymbolicLink(cnc, driverFile);
         }
         return true;
     }
 
-    /** Deletes {@code cnc.dat}. IoUtil would skip it if it is a dangling link, left by {@link #restore}. */
-    static void deleteDriverFile(final Path driver) throws IOException
-    {
-        Files.deleteIfExists(driver.resolve(CncFileDescriptor.CNC_FILE));
-    }
-
     /**
-     * Deletes {@code cnc.dat} if it is a link from {@link #restore}. The link is about to dangle, and the driver's own
-     * cleanup skips dangling links.
-     */
-    void forgetLink()
-    {
-        if (Files.isSymbolicLink(Path.of(driver, CncFileDescriptor.CNC_FILE)))
-        {
-            new File(driver, CncFileDescriptor.CNC_FILE).delete();
-        }
-    }
-
-    /**
-     * Releases the lock, and deletes the directory if it was chosen automatically. Call this after closing the driver.
-     * Files that cannot be deleted are deleted at the next launch.
+     * Deletes the directory, unless it is an external driver's, and releases the lock. Call this after closing the
+     * driver. Files that cannot be deleted are deleted at the next launch.
      */
     void delete()
     {
-        if (own != null)
+        try
         {
-            IoUtil.delete(new File(driver), true);
+            if (lockFile != null && isOwnDirectory(root()))
+            {
+                FileTrees.delete(Path.of(driver));
+                if (own != null)
+                {
+                    // Windows cannot delete a directory with an open file.
+                    CloseHelper.close(lock);
+                    lock = null;
+                    FileTrees.delete(own);
+                }
+            }
         }
-        CloseHelper.close(lock);
-        if (own != null)
+        catch (final IOException ignored)
         {
-            IoUtil.delete(own.toFile(), true);
+            // The next launch tries again.
+        }
+        finally
+        {
+            CloseHelper.close(lock);
         }
     }
 }

@@ -133,7 +133,7 @@ final class DriverFilesKeeper implements AutoCloseable
         return !isClosed;
     }
 
-    /** Call this before closing the driver, which deletes its directory. */
+    /** Call this before closing the driver and deleting its directory. */
     @Override
     public void close()
     {
@@ -142,7 +142,6 @@ final class DriverFilesKeeper implements AutoCloseable
             isClosed = true;
         }
         LockSupport.unpark(thread);
-        directory.forgetLink();
         CloseHelper.quietClose(opened);
     }
 }

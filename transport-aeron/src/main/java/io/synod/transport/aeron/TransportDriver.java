@@ -146,6 +146,7 @@ public final class TransportDriver implements AutoCloseable
             final SocketHelpers helpers =
                 new SocketHelpers(sleeper, probes, sealed, routes, BurstSender.ifAvailable(errors));
             mediaDriver = EmbeddedDriver.launch(settingsOf(config, directory), clock, errors, helpers);
+            directory.restrict();
             if (sleeper != null && config.driverDirectory().isEmpty())
             {
                 // The directory is private, and the driver does nothing until this thread runs it.

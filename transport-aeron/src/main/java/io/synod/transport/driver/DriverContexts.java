@@ -98,7 +98,8 @@ public final class DriverContexts
             // DriverDirectory has already checked that no driver runs there. Aeron's own check would wait for a file
             // that a killed process has left unfinished.
             .dirDeleteOnStart(true)
-            .dirDeleteOnShutdown(true)
+            // Aeron would follow links.
+            .dirDeleteOnShutdown(false)
             .warnIfDirectoryExists(false)
             .printConfigurationOnStart(false)
             // A local process may stall for seconds without being dead.

@@ -6,6 +6,8 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** What a process leaves that is killed while its media driver starts or ends holds nobody up. */
 @Tag("once")
@@ -95,15 +98,71 @@ class LeftOversTest
         left.forEach(each -> Await.until(each + " is deleted", Thread::onSpinWait, () -> !Files.exists(each)));
     }
 
+    private static Path leftOverName(final String suffix)
+    {
+        try (TransportDriver driver = launch(CONFIG))
+        {
+            return Path.of(Path.of(driver.directory()).getParent().toString().replaceFirst("[0-9a-f]+$", suffix));
+        }
+    }
+
+    @Test
+    void noLinkIsFollowedAtStartupOrShutdown() throws IOException
+    {
+        final Path unrelated = Files.createDirectory(temporary.resolve("unrelated"));
+        final Path precious = Files.createFile(unrelated.resolve("lock"));
+        final Path left = leftOverName("e1");
+        final Path next = Files.createDirectory(left.resolveSibling("next-" + left.getFileName()));
+        Files.createFile(next.resolve("lock"));
+        Files.createSymbolicLink(next.resolve("driver"), unrelated);
+        Files.move(next, left);
+        final Path link = Files.createSymbolicLink(Path.of(left + "2"), unrelated);
+
+        try (TransportDriver driver = launch(CONFIG))
+        {
+            Files.createSymbolicLink(Path.of(driver.directory(), "link"), unrelated);
+        }
+
+        assertTrue(Files.deleteIfExists(link));
+        Await.until(left + " is deleted", Thread::onSpinWait, () -> !Files.exists(left));
+        assertTrue(Files.exists(precious));
+    }
+
+    @Test
+    void aDirectoryOfAnotherUserIsNeitherDeletedNorUsed() throws IOException
+    {
+        assumeTrue("root".equals(System.getProperty("user.name")), "only root can give a directory away");
+        final UserPrincipal nobody =
+            temporary.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("nobody");
+        final Path left = leftOverName("f1");
+        final Path next = Files.createDirectory(left.resolveSibling("next-" + left.getFileName()));
+        Files.createFile(next.resolve("lock"));
+        Files.move(Files.setOwner(next, nobody), left);
+        final Path named = Files.setOwner(Files.createDirectory(temporary.resolve("named")), nobody);
+
+        launch(CONFIG).close();
+
+        assertTrue(Files.deleteIfExists(left.resolve("lock")));
+        Files.delete(left);
+        assertTrue(assertThrows(ConfigException.class, () -> launch(CONFIG.withDriverDirectory(named.toString())))
+            .getMessage().contains("belongs to another user"));
+    }
+
+    @Test
+    void aNamedDirectoryIsPrivate() throws IOException
+    {
+        try (TransportDriver driver = launch(CONFIG.withDriverDirectory(temporary.resolve("named").toString())))
+        {
+            assertEquals(
+                "rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(Path.of(driver.directory()))));
+        }
+    }
+
     /** Release 0.0.1 has no lock, and does not notice if its directory is renamed while it starts. */
     @Test
     void theEmptyDirectoryOfAStartingProcessIsLeftAlone() throws IOException
     {
-        final Path starting;
-        try (TransportDriver driver = launch(CONFIG))
-        {
-            starting = Path.of(Path.of(driver.directory()).getParent().toString().replaceFirst("[0-9a-f]+$", "d"));
-        }
+        final Path starting = leftOverName("d");
         // It stays new however long the next launch takes.
         Files.setLastModifiedTime(Files.createDirectory(starting),
             FileTime.fromMillis(System.currentTimeMillis() + Duration.ofMinutes(10).toMillis()));

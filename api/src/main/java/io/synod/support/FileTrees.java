@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.environment;
+package io.synod.support;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,7 +16,7 @@ public final class FileTrees
     {
     }
 
-    /** Deletes a file or a tree, if it exists. Links are deleted, not followed. */
+    /** Deletes a file or a tree, if it exists. Links are deleted, not followed, unlike in Agrona's {@code IoUtil}. */
     public static void delete(final Path path) throws IOException
     {
         if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS))
@@ -30,7 +30,20 @@ public final class FileTrees
         Files.deleteIfExists(path);
     }
 
-    /** As {@link #delete}, for leftovers that the next startup deletes anyway. Returns whether they are gone. */
+    /** As {@link #delete}, but throws {@link UncheckedIOException}. */
+    public static void deleteUnchecked(final Path path)
+    {
+        try
+        {
+            delete(path);
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    /** As {@link #delete}, for leftovers that do no harm if they stay. Returns whether they are gone. */
     public static boolean tryDelete(final Path path)
     {
         try
