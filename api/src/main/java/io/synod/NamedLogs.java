@@ -69,13 +69,21 @@ public interface NamedLogs
     CompletableFuture<LogInfo> create(String name, LogOptions options);
 
     /**
-     * Creates a log, unless the name is in use. It is safe to repeat this call after any failure.
+     * Creates a log, unless it exists with these options. It is safe to repeat this call after any failure.
      *
      * @param name    the log's name.
-     * @param options ignored if the log exists.
-     * @return a future with the new or the existing log, whose options may differ from those given.
+     * @param options those that are not set, or have their default value, are not compared with an existing log's.
+     * @return a future with the new or the existing log. It fails with {@link io.synod.failure.Reason#LOG_EXISTS} if
+     *         the log exists with other options, and otherwise like {@link #create}.
      */
     CompletableFuture<LogInfo> createIfAbsent(String name, LogOptions options);
+
+    /** Like {@link #createIfAbsent}, but accepts an existing log with any options. The caller must check them. */
+    @Internal
+    default CompletableFuture<LogInfo> createOrFind(final String name, final LogOptions options)
+    {
+        return createIfAbsent(name, options);
+    }
 
     /**
      * Changes the options of a log. New retention settings take effect within a second. If the number of replicas or

@@ -18,7 +18,8 @@
  * <li>machine kinds: {@code MachineKind.keepsCommands}, {@code MachineKind.holdsStateInHeap}
  * <li>queries to one member: {@code Consistency.localAt}
  * <li>producers: {@code ProducerOptions.withLongAppends}, {@code ProducerOptions.asLookup}
- * <li>the cluster: {@code NamedLogs.isUpgraded}, {@code NamedLogs.isUpgradedTo}, {@code NamedLogs.simulatedClock}
+ * <li>the cluster: {@code NamedLogs.isUpgraded}, {@code NamedLogs.isUpgradedTo}, {@code NamedLogs.simulatedClock},
+ *     {@code NamedLogs.createOrFind}
  * <li>state machines that contain others: {@code ReplicatedStateMachine.digestParts},
  *     {@code ReplicatedStateMachine.versionParts}, {@code StateLimit.authorizeTargets}, {@code Versioned.schema},
  *     {@code Versioned.onActivation}, {@code Versioned.serviceState}, {@code Versioned.serviceBuild},

@@ -137,7 +137,7 @@ final class NamedLogsTest
         }
         final LogInfo first = get(client.logs().create("orders", DEFAULTS));
         assertEquals(new LogInfo("orders", first.id(), DEFAULTS, first.replicas(), first.state()), first);
-        assertEquals(first.id(), get(nodes[1].logs().createIfAbsent("orders", DEFAULTS.withReplicas(1))).id());
+        assertEquals(first.id(), get(nodes[1].logs().createIfAbsent("orders", DEFAULTS)).id());
         failure(Reason.LOG_EXISTS, () -> get(client.logs().create("orders", DEFAULTS)));
         failure(Reason.NO_SUCH_LOG, () -> client.log("Orders"));
         final String message = failure(

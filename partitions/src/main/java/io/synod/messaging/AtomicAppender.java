@@ -82,7 +82,7 @@ public final class AtomicAppender
     {
         return logs.find(name)
             .thenCompose(found -> found.map(CompletableFuture::completedFuture)
-                .orElseGet(() -> logs.createIfAbsent(name, Messaging.options(AppenderMachine.KIND))))
+                .orElseGet(() -> logs.createOrFind(name, Messaging.options(AppenderMachine.KIND))))
             .thenCompose(info -> info.options().machine().equals(Optional.of(AppenderMachine.KIND)) ?
                 logs.logAsync(name) : CompletableFuture.failedFuture(new SynodException(
                     Reason.LOG_EXISTS, "log " + name + " exists, and is not an atomic appender: use another name")))

@@ -143,7 +143,7 @@ record TopicAssembly(NamedLogs logs, TopicLogs names)
 
     CompletableFuture<LogInfo> create(final String name, final LogOptions options, final LogInfo template)
     {
-        return logs.createIfAbsent(name, options).thenApply(log ->
+        return logs.createOrFind(name, options).thenApply(log ->
         {
             if (!TopicLogs.belongsTo(log, template))
             {

@@ -41,8 +41,14 @@ record TopicSettings(TopicAssembly assembly)
     private LogOptions apply(final UnaryOperator<LogOptions> change, final LogOptions options)
     {
         final LogOptions shared = PartitionMarks.removeFrom(options);
-        final LogOptions changed =
-            PartitionMarks.removeFrom(Compaction.stored(TargetRetention.apply(change, Compaction.chosen(shared))));
+        final LogOptions chosen = TargetRetention.apply(change, Compaction.chosen(shared));
+        final LogOptions changed = PartitionMarks.removeFrom(Compaction.stored(chosen));
+        if (Compaction.keepsLiveKeys(shared) && Compaction.namesDeletion(changed) && !Compaction.namesDeletion(chosen))
+        {
+            throw new IllegalArgumentException("the topic is compacted, so a retention would delete the only record " +
+                "of a key. If you want that, also set cleanup.policy=compact,delete, with Topics.withCompaction or " +
+                "--compaction");
+        }
         if (Compaction.isOn(changed) && !Compaction.isOn(shared))
         {
             throw new IllegalArgumentException("an existing topic cannot be altered into a compacted one: convert " +

@@ -19,6 +19,8 @@ import io.synod.NamedLogs;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.messaging.AtomicAppender;
+import io.synod.messaging.TargetRetention;
+import io.synod.spi.ExistingLogs;
 import io.synod.spi.PartitionMarks;
 import io.synod.support.Causes;
 import io.synod.topics.compaction.Compaction;
@@ -109,11 +111,11 @@ public final class Topics
      * @param name       the topic's name.
      * @param partitions from 1 to {@link #MAX_PARTITIONS}. A group can use at most this many consumers. A topic that
      *                   has {@linkplain #increasePartitions grown} from this number is opened as it is.
-     * @param options    the replicas and the retention of each partition. An existing topic keeps its options, which
-     *                   {@link Topic#info} returns. A warning is logged if they differ from those set here.
-     * @return a future that fails with {@link Reason#LOG_EXISTS} if the topic exists with another number of partitions,
-     *     if {@code options} come from {@link AtomicAppender#targetOptions} and the existing topic lacks them, or if
-     *     another log has one of the names that the topic needs. It fails like {@link #open} if the topic is damaged.
+     * @param options    the replicas and the retention of each partition. Those that are not set, or have their
+     *                   default value, are not compared with an existing topic's.
+     * @return a future that fails with {@link Reason#LOG_EXISTS} if the topic exists with another number of partitions
+     *     or with other options, or if another log has one of the names that the topic needs. It fails like
+     *     {@link #open} if the topic is damaged.
      */
     public CompletableFuture<Topic> create(final String name, final int partitions, final LogOptions options)
     {
@@ -135,7 +137,7 @@ public final class Topics
             {
                 refuseIfNamesAreTaken(assembly, partitions, existing);
             }
-            return logs.createIfAbsent(names.partition(0), firstOptions).thenCompose(first ->
+            return logs.createOrFind(names.partition(0), firstOptions).thenCompose(first ->
             {
                 refuseIfDifferent(assembly, first, partitions, stored);
                 return isNew ? assembly.createMissing(new TopicParts(names, List.of(first))).thenApply(all -> first) :
@@ -178,20 +180,20 @@ public final class Topics
                 exists + actual + " partitions, not " + partitions +
                 (partitions > actual ? ": use 'synod topic alter' to add partitions" : ", and cannot have fewer"));
         }
-        final List<String> unmet = wanted.withoutProperty(TopicLogs.KAFKA_ID).unmetBy(first.options());
         if (AtomicAppender.isTarget(wanted) && !(AtomicAppender.isTarget(first.options()) &&
             first.options().properties().entrySet().containsAll(wanted.properties().entrySet())))
         {
             throw new SynodException(Reason.LOG_EXISTS, exists + "other options, and is not a target of this " +
                 "atomic appender: drop the topic, or choose another name");
         }
-        if (!unmet.isEmpty())
+        if (Compaction.isOn(wanted) && !Compaction.isOn(first.options()))
         {
-            System.getLogger("io.synod").log(System.Logger.Level.WARNING,
-                exists + "other options, which stay: " + String.join("; ", unmet) +
-                (Compaction.isOn(wanted) && !Compaction.isOn(first.options()) ?
-                ". 'synod topic compact' converts the topic" : ". Topics.alter changes them"));
+            throw new SynodException(Reason.LOG_EXISTS,
+                exists + "no compaction: convert it with 'synod topic compact'");
         }
+        ExistingLogs.refuse("the topic '" + assembly.names().topic() + "'",
+            TargetRetention.chosen(wanted).withoutProperty(TopicLogs.KAFKA_ID).unmetBy(first.options()),
+            "synod topic alter");
     }
 
     /**
@@ -235,7 +237,8 @@ public final class Topics
      * @param name   the topic's name.
      * @param change returns the new options for the current ones. It may be called several times.
      * @return a future that fails with {@link Reason#NO_SUCH_LOG} if there is no such topic, and with
-     *         {@link IllegalArgumentException} if the function changes any other option.
+     *         {@link IllegalArgumentException} if the function changes any other option, or gives a compacted topic a
+     *         retention without also setting {@code cleanup.policy=compact,delete} with {@link #withCompaction}.
      */
     public CompletableFuture<TopicInfo> alter(final String name, final UnaryOperator<LogOptions> change)
     {

@@ -85,7 +85,8 @@ public final class PartitionedStore
      * @param options the options of each partition's log. This method sets the state machine in them.
      * @param splitKeys the first key of each partition but the first.
      * @return a future that fails with {@link Reason#NO_SUCH_LOG} if a partition of an existing store was dropped or
-     *         replaced. Such a partition is never created again.
+     *         replaced. Such a partition is never created again. It fails with {@link Reason#LOG_EXISTS} if the store
+     *         exists with other options, as for {@link NamedLogs#createIfAbsent}.
      */
     public static CompletableFuture<PartitionedStore> create(
         final NamedLogs logs, final String name, final LogOptions options, final String... splitKeys)

@@ -10,6 +10,7 @@ import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.NamedLogs;
 import io.synod.messaging.Messaging;
+import io.synod.spi.ExistingLogs;
 import io.synod.transactions.protocol.Wire;
 
 /** Finds, creates and drops the logs of a store. */
@@ -30,7 +31,8 @@ record StoreAdmin(StoreClient client)
         final LogOptions first = Messaging.options(Wire.MACHINE_KIND, options);
         return list(logs, prefix).thenCompose(found -> found.isEmpty() ?
             logs.createIfAbsent(prefix + 0, first).thenApply(LogInfo::name) :
-            logs.logAsync(withFirst(name, found).get(0).name()).thenApply(awaited -> name));
+            logs.logAsync(ExistingLogs.require(options, withFirst(name, found).get(0)).name())
+            .thenApply(awaited -> name));
     }
 
     static CompletableFuture<Void> drop(final NamedLogs logs, final String name)

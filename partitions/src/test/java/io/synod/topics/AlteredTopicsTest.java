@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
@@ -32,8 +33,10 @@ import io.synod.store.Store;
 import io.synod.store.Txn;
 import io.synod.support.Causes;
 import io.synod.testing.LocalCluster;
+import io.synod.topics.compaction.Compaction;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.TopicLogs;
+import io.synod.transactions.PartitionedStore;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -90,6 +93,49 @@ class AlteredTopicsTest
         assertInstanceOf(IllegalArgumentException.class, assertThrows(ExecutionException.class,
             () -> topics.alter("kept", options -> options.withProperty("topic.partitions", "1")).get()).getCause());
         assertFails(Reason.NO_SUCH_LOG, "no topic", () -> topics.alter("absent", options -> options).get());
+    }
+
+    @Test
+    void whatExistsWithOtherOptionsIsNotTakenForCreated() throws Exception
+    {
+        final LogOptions brief = LogOptions.defaults().withRetentionAge(Duration.ofSeconds(2));
+        final LogOptions lasting = brief.withRetentionAge(WEEK);
+        topics.create("brief", 1, brief).get();
+        logs.createIfAbsent("brief-log", brief).get();
+        PartitionedStore.create(logs, "brief-store", brief).get();
+
+        final String unmet = "retention.ageNs is 2000000000";
+        assertFails(Reason.LOG_EXISTS, unmet, () -> topics.create("brief", 1, lasting).get());
+        assertFails(Reason.LOG_EXISTS, unmet, () -> logs.createIfAbsent("brief-log", lasting).get());
+        assertFails(Reason.LOG_EXISTS, unmet, () -> PartitionedStore.create(logs, "brief-store", lasting).get());
+        assertFails(Reason.LOG_EXISTS, "synod topic compact",
+            () -> topics.create("brief", 1, Topics.withCompaction(brief, Map.of())).get());
+
+        for (final LogOptions met : List.of(brief, LogOptions.defaults()))
+        {
+            topics.create("brief", 1, met).get();
+            logs.createIfAbsent("brief-log", met).get();
+            PartitionedStore.create(logs, "brief-store", met).get();
+        }
+    }
+
+    @Test
+    void aCompactedTopicGetsARetentionOnlyWithThePolicyThatDeletesLiveKeys() throws Exception
+    {
+        topics.create("prices", 1, Topics.withCompaction(LogOptions.defaults(), Map.of())).get();
+        for (final UnaryOperator<LogOptions> change : List.<UnaryOperator<LogOptions>>of(
+            options -> options.withRetentionAge(WEEK), options -> options.withRetentionMaxBytes(1 << 30),
+            options -> Topics.withCompaction(options.withRetentionAge(WEEK), Map.of("segment.ms", "5"))))
+        {
+            assertTrue(assertThrows(ExecutionException.class, () -> topics.alter("prices", change).get())
+                .getMessage().contains("would delete the only record"));
+        }
+        assertTrue(Compaction.keepsLiveKeys(optionsOf("prices/0")));
+
+        topics.alter("prices", options ->
+            Topics.withCompaction(options.withRetentionAge(WEEK), Map.of("cleanup.policy", "compact,delete"))).get();
+        topics.alter("prices", options -> options.withRetentionAge(LEASE)).get();
+        assertEquals(Optional.of(LEASE), Compaction.chosen(optionsOf("prices/0")).retentionAge());
     }
 
     @Test

@@ -17,6 +17,7 @@ import io.synod.LogOptions;
 import io.synod.NamedLogs;
 import io.synod.OrderedLog;
 import io.synod.simulator.SimExecutor;
+import io.synod.spi.ExistingLogs;
 
 /**
  * The simulated process of a program or a replica. It lasts until it crashes; a restart creates a new instance. A pause
@@ -145,6 +146,12 @@ abstract class VirtualProcess implements SimExecutor.Owner, NamedLogs
 
     @Override
     public CompletableFuture<LogInfo> createIfAbsent(final String logName, final LogOptions options)
+    {
+        return createOrFind(logName, options).thenApply(log -> ExistingLogs.require(options, log));
+    }
+
+    @Override
+    public CompletableFuture<LogInfo> createOrFind(final String logName, final LogOptions options)
     {
         return create(logName, options, true);
     }

@@ -136,7 +136,7 @@ final class DamagedTopicsTest
         expect(1, "topic create kept --partitions 1 --retention-age 1d", "exists with other options");
         expect(1, "topic create kept --partitions 1 --replicas 3", "replicas is 1, not 3");
         expect(0, "log create wide --replicas 5", "of 5 replicas exist");
-        expect(0, "log create wide --if-absent --machine store", "machine is not set, not store");
+        expect(1, "log create wide --if-absent --machine store", "machine is not set, not store");
         Topics.on(client.logs()).open("kept").get().group("g").reset(Start.now());
         expect(0, "topic consume kept --group g --since 1h --idle 10ms", "--since has no effect");
         expect(0, "topic drop kept");

@@ -6,8 +6,8 @@ import java.util.Objects;
 import io.synod.LogOptions;
 
 /**
- * A bean of this type declares a named log, which the application creates at startup unless it exists. An existing log
- * keeps its options; see {@link io.synod.NamedLogs#createIfAbsent}.
+ * A bean of this type declares a named log, which the application creates at startup unless it exists. Startup fails
+ * if it exists with other options; see {@link io.synod.NamedLogs#createIfAbsent}.
  *
  * @param name    the log's name.
  * @param options its replicas, retention and state machine.

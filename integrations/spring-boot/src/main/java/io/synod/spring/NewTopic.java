@@ -6,8 +6,8 @@ import java.util.Objects;
 import io.synod.LogOptions;
 
 /**
- * A bean of this type declares a topic, which the application creates at startup unless it exists. An existing topic
- * keeps its options; see {@link io.synod.topics.Topics#create(String, int, LogOptions)}.
+ * A bean of this type declares a topic, which the application creates at startup unless it exists. Startup fails
+ * if it exists with other options; see {@link io.synod.topics.Topics#create(String, int, LogOptions)}.
  *
  * @param name       the topic's name.
  * @param partitions from 1 to 1,024.

@@ -29,6 +29,7 @@ import io.synod.catalog.LogNames;
 import io.synod.client.aeron.LogRoute;
 import io.synod.failure.Reason;
 import io.synod.protocol.MemberSet;
+import io.synod.spi.ExistingLogs;
 import io.synod.support.Causes;
 
 /** Implements {@link NamedLogs} for one client or node, and caches the logs that it has opened. */
@@ -174,6 +175,12 @@ public final class ClusterLogs implements NamedLogs
 
     @Override
     public CompletableFuture<LogInfo> createIfAbsent(final String name, final LogOptions options)
+    {
+        return createOrFind(name, options).thenApply(log -> ExistingLogs.require(options, log));
+    }
+
+    @Override
+    public CompletableFuture<LogInfo> createOrFind(final String name, final LogOptions options)
     {
         return catalog.create(name, options, true).thenApply(this::created);
     }

@@ -128,6 +128,12 @@ public final class Compaction
         return isOn(partition) && !hasPolicy(stored(partition), DELETE);
     }
 
+    /** Whether the policy in these options includes {@code delete}. A retention alone does not count. */
+    public static boolean namesDeletion(final LogOptions options)
+    {
+        return hasPolicy(options, DELETE);
+    }
+
     private static boolean hasPolicy(final LogOptions options, final String word)
     {
         return TopicLogs.config(options, POLICY).orElse(COMPACT).contains(word);

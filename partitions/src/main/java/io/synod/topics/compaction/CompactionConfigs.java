@@ -42,7 +42,11 @@ public final class CompactionConfigs
             check(setting.getKey(), setting.getValue());
             stored = TopicLogs.withConfig(stored, setting.getKey(), setting.getValue());
         }
-        return Compaction.chosen(stored);
+        final LogOptions chosen = Compaction.chosen(stored);
+        // Topics.alter must see whether the caller has named the policy, or only a retention implies it.
+        final boolean isImplied = Compaction.isOn(options) && Compaction.namesDeletion(chosen) &&
+            !Compaction.namesDeletion(options) && !settings.containsKey(Compaction.POLICY);
+        return isImplied ? TopicLogs.withConfig(chosen, Compaction.POLICY, "compact") : chosen;
     }
 
     private static void check(final String name, final String value)

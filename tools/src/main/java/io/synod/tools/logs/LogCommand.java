@@ -86,8 +86,8 @@ public final class LogCommand extends CommandGroup
             "store. Default: none.")
         private String machine;
 
-        @Option(names = "--if-absent", description = "Succeeds without a change if the log exists, and warns if " +
-            "its options differ.")
+        @Option(names = "--if-absent", description = "Succeeds without a change if the log exists with these " +
+            "options.")
         private boolean mayExist;
 
         @Override
@@ -104,11 +104,11 @@ public final class LogCommand extends CommandGroup
                 throw mistake(ex.getMessage());
             }
             final LogInfo log =
-                request(logs -> mayExist ? logs.createIfAbsent(name, options) : logs.create(name, options));
+                request(logs -> mayExist ? logs.createOrFind(name, options) : logs.create(name, options));
             final List<String> unmet = settings.unmetBy(options, log.options());
             if (!unmet.isEmpty())
             {
-                printError("the log exists with other options, which stay: " + String.join("; ", unmet) +
+                return printError("the log '" + name + "' exists with other options: " + String.join("; ", unmet) +
                     ". 'synod log alter' changes them, except the machine");
             }
             settings.missingReplicas(log).ifPresent(this::printError);

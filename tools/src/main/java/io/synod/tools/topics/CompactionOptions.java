@@ -26,18 +26,6 @@ final class CompactionOptions
         return !isCompacted && settings.isEmpty();
     }
 
-    /** Throws if a change would begin to delete live keys, unless the command names the policy that does so. */
-    LogOptions checkKeepsLiveKeys(final LogOptions before, final LogOptions after)
-    {
-        if (Compaction.keepsLiveKeys(before) && !Compaction.keepsLiveKeys(after) &&
-            !settings.getOrDefault(Compaction.POLICY, "").contains("delete"))
-        {
-            throw new IllegalArgumentException("the topic is compacted, so a retention would delete the only record " +
-                "of a key. If you want that, add --compaction cleanup.policy=compact,delete");
-        }
-        return after;
-    }
-
     LogOptions applyTo(final LogOptions options)
     {
         final LogOptions changed = isEmpty() ? options : Topics.withCompaction(options, settings);

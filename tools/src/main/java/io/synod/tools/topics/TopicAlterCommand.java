@@ -65,8 +65,7 @@ final class TopicAlterCommand extends TopicCommand.OneTopic
         // needs the topic's own logs.
         if (!settings.isEmpty() || !batches.isEmpty() || !compaction.isEmpty())
         {
-            await(topics.alter(name, options -> compaction.checkKeepsLiveKeys(
-                options, batches.applyTo(settings.applyTo(compaction.applyTo(options))))));
+            await(topics.alter(name, options -> batches.applyTo(settings.applyTo(compaction.applyTo(options)))));
             report(before);
         }
         if (partitions != null)

@@ -40,7 +40,7 @@ public record GatewayStore(LogInfo info, OrderedLog log, Store store, Uuid clust
     static GatewayStore open(final NamedLogs logs) throws InterruptedException, ExecutionException
     {
         final LogInfo info = logs
-            .createIfAbsent(LOG_NAME, LogOptions.defaults().withMachine(StoreKind.NAME).withRetentionBytes(0)).get();
+            .createOrFind(LOG_NAME, LogOptions.defaults().withMachine(StoreKind.NAME).withRetentionBytes(0)).get();
         if (!info.options().machine().equals(Optional.of(StoreKind.NAME)))
         {
             throw new SynodException(Reason.LOG_EXISTS, "the log '" + LOG_NAME + "' is not a store: drop it");
