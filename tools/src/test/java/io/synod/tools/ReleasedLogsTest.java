@@ -71,8 +71,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /**
  * Named logs that each release wrote open completely, and their readers and writers continue. The program
  * {@code released/LogsWriter.java} describes the data: the numbers 0 to 59, a third of them in snapshots. From 0.2.0
- * on, there is also the data of {@code ProducersWriter.java}, from 0.3.0 on {@code ServicesWriter.java}, and from 1.0.0
- * on {@code GraphsWriter.java}.
+ * on, there is also the data of {@code ProducersWriter.java}, from 0.3.0 on {@code ServicesWriter.java}, from 1.0.0 on
+ * {@code GraphsWriter.java}, and from 1.1.0 on {@code SubjectsWriter.java}.
  * <p>
  * Each {@code writers-RELEASE.jar} has these programs as compiled against that release, and they must still run.
  * <p>
@@ -88,7 +88,8 @@ final class ReleasedLogsTest
     private static final int PRODUCED = 20;
     private static final String RESTORED = "restored";
     private static final Map<String, Instant> WRITTEN_BY = Map.of("0.2.0", Instant.parse("2026-12-29T13:00:00Z"),
-        "0.3.0", Instant.parse("2026-12-30T22:00:00Z"), "1.0.0", Instant.parse("2027-01-04T04:00:00Z"));
+        "0.3.0", Instant.parse("2026-12-30T22:00:00Z"), "1.0.0", Instant.parse("2027-01-04T04:00:00Z"),
+        "1.1.0", Instant.parse("2027-01-09T17:00:00Z"));
 
     @TempDir
     private Path directory;
@@ -257,6 +258,10 @@ final class ReleasedLogsTest
         if (writersOf(release).contains("GraphsWriter"))
         {
             GraphsWriterChecks.checkAll(node.logs());
+        }
+        if (writersOf(release).contains("SubjectsWriter"))
+        {
+            SubjectsWriterChecks.checkAll(node.logs());
         }
     }
 

@@ -16,9 +16,10 @@ import io.synod.testkit.ReleasedData;
 /** A member with the options and machine kinds of the one that wrote {@code logs-RELEASE.zip}. */
 final class ReleasedMember
 {
-    static final List<String> RELEASES = List.of("0.1.0", "0.2.0", "0.3.0", "1.0.0");
+    static final List<String> RELEASES = List.of("0.1.0", "0.2.0", "0.3.0", "1.0.0", "1.1.0");
     /** Each release has added a writer. */
-    static final List<String> WRITERS = List.of("LogsWriter", "ProducersWriter", "ServicesWriter", "GraphsWriter");
+    static final List<String> WRITERS =
+        List.of("LogsWriter", "ProducersWriter", "ServicesWriter", "GraphsWriter", "SubjectsWriter");
 
     private ReleasedMember()
     {
