@@ -20,9 +20,9 @@ import io.synod.LogInfo;
 import io.synod.node.SynodClient;
 
 /**
- * Wrote kafka-0.3.0.zip, through the gateway of release 0.3.0. The arguments are the members and the gateway. The
- * member ran with the options of ReleasedKafkaDataTest. Afterwards, 'synod backup' wrote the directory 'backup', and
- * the member was killed, which left the directory '0'. The numbers 1 to 10 are in snapshots.
+ * Wrote each kafka-RELEASE.zip from 0.3.0 on, through the gateway of that release. The arguments are the members and
+ * the gateway. The member ran with the options of ReleasedKafkaDataTest. Afterwards, 'synod backup' wrote the directory
+ * 'backup', and the member was killed, which left the directory '0'. The numbers 1 to 10 are in snapshots.
  */
 public final class KafkaWriter
 {

@@ -17,18 +17,21 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.synod.testkit.ReleasedData;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /**
- * What Kafka clients wrote with release 0.3.0 opens completely: batches with each compression, large records, and
- * committed, aborted and open transactions with offsets. {@code released/KafkaWriter.java} describes the data.
+ * What Kafka clients wrote with each release from 0.3.0 on opens completely: batches with each compression, large
+ * records, and committed, aborted and open transactions with offsets. {@code released/KafkaWriter.java} describes the
+ * data.
  */
 @Tag("slow")
 @Tag("once")
@@ -41,16 +44,21 @@ final class ReleasedKafkaDataTest
     @TempDir
     private Path directory;
 
-    @Test
+    @ParameterizedTest
+    @CsvSource({
+        "0.3.0, uMQmJ3ZtSpeJWPTiv2MCMA, DdYA1afzRhkAAAAAAAAAAw",
+        "1.0.0, zrYtO15CTtqYreUwD1UKzw, rNN7ciPOQQYAAAAAAAAAAw",
+        "1.1.0, OAPIetiUSAin5N1AQliVOw, cjJvsiQ8RbsAAAAAAAAAAw"})
     @EnabledIfSystemProperty(named = "synod.long", matches = "true")
-    void theDirectoryOfAKilledMemberOpensWithTheReleasedMetrics() throws Exception
+    void theDirectoryOfAKilledMemberOpensWithTheReleasedMetrics(
+        final String release, final String clusterId, final String topicId) throws Exception
     {
-        try (ReleasedMembers members = new ReleasedMembers("kafka-0.3.0.zip", directory))
+        try (ReleasedMembers members = new ReleasedMembers("kafka-" + release + ".zip", directory))
         {
             members.start(1);
             final Admin admin = members.admin(Map.of());
-            assertEquals("uMQmJ3ZtSpeJWPTiv2MCMA", admin.describeCluster().clusterId().get());
-            assertEquals("DdYA1afzRhkAAAAAAAAAAw",
+            assertEquals(clusterId, admin.describeCluster().clusterId().get());
+            assertEquals(topicId,
                 admin.describeTopics(List.of("visits")).allTopicNames().get().get("visits").topicId().toString());
             checkAll(members, admin);
             final String page = members.node(0).metrics();
@@ -59,10 +67,11 @@ final class ReleasedKafkaDataTest
         }
     }
 
-    @Test
-    void theBackupSetIsRestored() throws Exception
+    @ParameterizedTest
+    @ValueSource(strings = {"0.3.0", "1.0.0", "1.1.0"})
+    void theBackupSetIsRestored(final String release) throws Exception
     {
-        try (ReleasedMembers members = new ReleasedMembers("kafka-0.3.0.zip", directory))
+        try (ReleasedMembers members = new ReleasedMembers("kafka-" + release + ".zip", directory))
         {
             members.restore();
             checkAll(members, members.admin(Map.of()));
