@@ -59,13 +59,6 @@
             <groupId>info.picocli</groupId>
             <artifactId>picocli</artifactId>
         </dependency>
-        <!-- Generates the codecs of the released commit, for the test of a rolling upgrade. -->
-        <dependency>
-            <groupId>uk.co.real-logic</groupId>
-            <artifactId>sbe-tool</artifactId>
-            <version>${sbe.version}</version>
-            <scope>test</scope>
-        </dependency>
         <!-- Runs tests against mutants. -->
         <dependency>
             <groupId>org.junit.platform</groupId>

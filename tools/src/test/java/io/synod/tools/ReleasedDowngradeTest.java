@@ -39,7 +39,7 @@ final class ReleasedDowngradeTest
     void aDowngradeAndTheNextUpgradeKeepEveryCommand(final String release) throws IOException, InterruptedException
     {
         assumeTrue(Boolean.getBoolean("synod.long"), "builds two releases: only with -Dsynod.long=true");
-        final String jar = build(release, directory);
+        final String jar = ReleasedBuild.jarOf(release, directory);
         try (Processes processes = new Processes(directory))
         {
             IntStream.range(0, MEMBERS).forEach(id -> members[id] = processes.start("member" + id, null, node(id)));
@@ -61,17 +61,6 @@ final class ReleasedDowngradeTest
             assertEquals(appended, commandsIn(Processes.synod("tail", "--members", addresses)));
             assertEquals(appended, commandsIn(Processes.synod("tail", "--members", addresses, "--log", LOG)));
         }
-    }
-
-    /** The soak test and {@code .ci/older} use the same builds. */
-    static String build(final String release, final Path directory) throws IOException, InterruptedException
-    {
-        final Path home = Path.of("soak/target/releases", release).toAbsolutePath();
-        final Path log = directory.resolve("build");
-        final int exitCode = new ProcessBuilder("soak/build-release", home.toString(), release)
-            .redirectErrorStream(true).redirectOutput(log.toFile()).start().waitFor();
-        assertEquals(0, exitCode, Files.readString(log));
-        return home.resolve("tools/target/synod.jar").toString();
     }
 
     private String[] node(final int id)

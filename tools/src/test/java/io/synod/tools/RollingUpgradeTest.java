@@ -2,15 +2,17 @@
 package io.synod.tools;
 
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,42 +21,46 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.synod.LogProducer;
+import io.synod.Codec;
+import io.synod.Listener;
+import io.synod.OrderedLog;
 import io.synod.Start;
-import io.synod.Subscription;
-import io.synod.SynodException;
-import io.synod.failure.Reason;
-import io.synod.node.ClientConfig;
+import io.synod.member.peers.FeatureLevel;
 import io.synod.node.SynodClient;
+import io.synod.testkit.Steady;
 
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-/** A cluster of the released commit becomes one of today, member after member, while programs of both append. */
-@Tag("alone")
-@Timeout(value = 5, threadMode = Timeout.ThreadMode.SEPARATE_THREAD, unit = TimeUnit.MINUTES)
+/** A cluster of the last release is upgraded member by member, while clients of both releases append and read. */
+@Timeout(value = 15, threadMode = Timeout.ThreadMode.SEPARATE_THREAD, unit = TimeUnit.MINUTES)
 @Tag("slow")
+@Tag("once")
 final class RollingUpgradeTest
 {
     private static final int MEMBERS = 3;
-    private static final int LINES = 4_000;
-    private static final String RATE = "200";
+    private static final int LINES_PER_TURN = 200;
+    private static final List<String> CLIENTS = List.of("oldClient", "newClient");
+    /** A named log that its cap truncates. */
+    private static final String SHORT = "short";
+    private static final Pattern FIRST_SEQUENCE = Pattern.compile("\"firstSequence\":([0-9]+)");
 
     @TempDir
     private Path directory;
 
     private final String addresses = String.join(",", Processes.addresses(MEMBERS));
+    private final Process[] members = new Process[MEMBERS];
+    private final List<Process> clients = new ArrayList<>();
     private Processes processes;
     private String released;
+    private int lines;
 
     @BeforeEach
     void build() throws IOException, InterruptedException
     {
         assumeFalse(Boolean.getBoolean("synod.short"), "left out in short form");
-        released = ReleasedBuild.classPath(Files.createDirectory(directory.resolve("released")));
+        released = ReleasedBuild.jarOf(ReleasedBuild.LAST_RELEASE, directory);
         processes = new Processes(directory);
     }
 
@@ -67,122 +73,147 @@ final class RollingUpgradeTest
         }
     }
 
+    @Test
+    void nothingIsLostOrRepeatedAndOldClientsKeepTheirFeatures() throws Exception
+    {
+        IntStream.range(0, MEMBERS).forEach(id -> members[id] = processes.startWith(released, "old" + id, node(id)));
+        Processes.awaitResult(run -> run.exitCode() == 0, with("doctor"));
+        runOld("log", "create", SHORT, "--retention-max-bytes", "16m");
+        clients.add(processes.startWith(released, "oldClient", with("append", "--timeout", "2m")));
+        clients.add(processes.start("newClient", null, with("append", "--timeout", "2m")));
+        processes.startWith(released, "oldReader", with("tail", "--follow", "--name", "audit"));
+
+        upgrade(0);
+        appendUnder(0);
+        appendUnder(1);
+        upgrade(1);
+        anOldMemberCatchesUpFromNewSnapshots(2);
+        appendUnder(2);
+        upgrade(2);
+        Processes.awaitResult(run -> run.out().lines().filter(
+            line -> line.contains("\"featureLevel\":" + FeatureLevel.RELEASE_2_0)).count() == MEMBERS,
+            with("status", "--json"));
+        appendUnder(0);
+
+        for (int i = 0; i < CLIENTS.size(); i++)
+        {
+            clients.get(i).getOutputStream().close();
+            assertEquals(0, processes.awaitExit(clients.get(i), CLIENTS.get(i)), processes.log(CLIENTS.get(i)));
+        }
+        assertHasAllLines(run("tail"));
+        Processes.await("the old reader has all lines", () -> CLIENTS.stream()
+            .allMatch(client -> processes.log("oldReader").contains(client + " " + (lines - 1) + "\n")));
+        assertHasAllLines(processes.log("oldReader"));
+        anOldClientUsesWhatNeedsUpgradedMembers();
+    }
+
+    /** The clients append while the member stops and starts. */
+    private void upgrade(final int id) throws InterruptedException
+    {
+        feedClients();
+        stop(id);
+        feedClients();
+        members[id] = processes.start("new" + id, null, node(id));
+        Processes.awaitResult(run -> run.exitCode() == 0, with("doctor"));
+    }
+
+    private void stop(final int id) throws InterruptedException
+    {
+        members[id].destroy();
+        processes.awaitExit(members[id], "old" + id);
+    }
+
+    private void appendUnder(final int leader)
+    {
+        Processes.awaitResult(run -> run.exitCode() == 0, with("member", "transfer", Integer.toString(leader)));
+        feedClients();
+        Processes.awaitDecided(addresses, (long)CLIENTS.size() * lines);
+    }
+
+    private void feedClients()
+    {
+        for (int i = 0; i < CLIENTS.size(); i++)
+        {
+            final String client = CLIENTS.get(i);
+            final PrintStream input = new PrintStream(clients.get(i).getOutputStream(), false, StandardCharsets.UTF_8);
+            IntStream.range(lines, lines + LINES_PER_TURN).forEach(line -> input.println(client + " " + line));
+            input.flush();
+        }
+        lines += LINES_PER_TURN;
+    }
+
+    /** While the member is down, the others truncate a log that has a session and a filtered name of this release. */
+    private void anOldMemberCatchesUpFromNewSnapshots(final int id) throws Exception
+    {
+        stop(id);
+        try (SynodClient client = SynodClient.builder(addresses).connect())
+        {
+            final OrderedLog log = client.log(SHORT);
+            log.append(new byte[1]).get();
+            try (Listener billing = log.filter("order.*").listen("billing", Start.now(), Codec.bytes(), message -> {}))
+            {
+                assertTrue(billing.awaitCaughtUp(Duration.ofMinutes(1)));
+            }
+            Processes.await("the log is truncated", () ->
+            {
+                IntStream.range(0, 50).forEach(i -> log.appendAsync(new byte[100_000]).join());
+                return truncatedReplicas() == MEMBERS - 1;
+            });
+        }
+        members[id] = processes.startWith(released, "old" + id, node(id));
+        Processes.await("the old member installs a snapshot", () -> truncatedReplicas() == MEMBERS);
+        Processes.awaitResult(run -> run.exitCode() == 0, with("doctor"));
+    }
+
+    private long truncatedReplicas()
+    {
+        return FIRST_SEQUENCE.matcher(Processes.synod(with("log", "describe", SHORT, "--json")).out()).results()
+            .filter(first -> Long.parseLong(first.group(1)) > 1).count();
+    }
+
+    /** For each of these, a client first asks the members for their release. */
+    private void anOldClientUsesWhatNeedsUpgradedMembers() throws IOException, InterruptedException
+    {
+        final String file = Files.writeString(directory.resolve("line"), "pears\n").toString();
+        runOld("log", "alter", SHORT, "--retention-max-bytes", "1g");
+        runOld("topic", "create", "visits", "--partitions", "1", "--batches=true");
+        runOld("append", "--file", file, "--subject", "stock.17", "--unless-subject-after", "0");
+        assertTrue(runOld("tail", "--subject", "stock.*").contains("[subject stock.17] pears"));
+        runOld("backup", directory.resolve("backup").toString());
+    }
+
+    private void assertHasAllLines(final String tail)
+    {
+        for (final String client : CLIENTS)
+        {
+            assertEquals(IntStream.range(0, lines).mapToObj(i -> client + " " + i).toList(), tail.lines()
+                .filter(line -> line.contains(client)).map(line -> line.substring(line.indexOf(client))).toList());
+        }
+    }
+
+    private String run(final String... command)
+    {
+        final Processes.Run run = Processes.synod(with(command));
+        assertEquals(0, run.exitCode(), run::toString);
+        return run.out();
+    }
+
+    private String runOld(final String... command) throws IOException, InterruptedException
+    {
+        final String log = Files.createTempFile(directory, command[0], null).getFileName().toString();
+        assertEquals(0, processes.awaitExit(processes.startWith(released, log, with(command)), log),
+            () -> processes.log(log));
+        return processes.log(log);
+    }
+
     private String[] node(final int id)
     {
-        return new String[]{"node", "--id", Integer.toString(id), "--members", addresses,
-            "--dir", directory.resolve("member" + id).toString(), "--set", "segmentLength=4m"};
+        return Steady.arguments(with("node", "--id", Integer.toString(id), "--set", "segmentLength=4m",
+            "--set", "namedLogs=true", "--dir", directory.resolve("member" + id).toString()));
     }
 
-    private String[] append(final String name) throws IOException
+    private String[] with(final String... command)
     {
-        final Path lines = Files.write(directory.resolve(name + ".lines"),
-            IntStream.range(0, LINES).mapToObj(i -> name + " " + i).toList());
-        return new String[]{"append", "--members", addresses, "--rate", RATE, "--file", lines.toString()};
-    }
-
-    private long appended(final String name)
-    {
-        return processes.log(name).lines().count();
-    }
-
-    @Test
-    void nobodyNoticesThatMembersAreUpgraded() throws IOException, InterruptedException
-    {
-        final List<Process> members = new ArrayList<>();
-        for (int id = 0; id < MEMBERS; id++)
-        {
-            members.add(processes.startWith(released, "old" + id, node(id)));
-        }
-        awaitReleased("all take part", "old0", () ->
-            IntStream.range(0, MEMBERS).allMatch(id -> processes.log("old" + id).contains(" ballot ")));
-        final Process oldClient = processes.startWith(released, "oldClient", append("oldClient"));
-        final Process newClient = processes.start("newClient", null, append("newClient"));
-        awaitReleased("both append", "oldClient", () -> appended("oldClient") > 100 && appended("newClient") > 100);
-
-        // The first one is tried, goes back, and is upgraded with the others.
-        final Process tried = replace(members.get(0), "old0", "tried0", null);
-        members.set(0, replace(tried, "tried0", "back0", released));
-        for (int id = 0; id < MEMBERS; id++)
-        {
-            replace(members.get(id), id == 0 ? "back0" : "old" + id, "new" + id, null);
-            if (id < MEMBERS - 1)
-            {
-                assertTrue(assertThrows(IllegalStateException.class, this::subscribe).getMessage()
-                    .contains("older release without named subscriptions"));
-                assertEquals(Reason.UNSUPPORTED, SynodException.failureOf(
-                    assertThrows(ExecutionException.class, this::produce)).orElseThrow().reason());
-            }
-        }
-        subscribe();
-        assertDoesNotThrow(this::produce);
-        assertEquals(0, processes.awaitExit(oldClient, "oldClient"), () -> processes.log("oldClient"));
-        assertEquals(0, processes.awaitExit(newClient, "newClient"), () -> processes.log("newClient"));
-        assertHasAll();
-    }
-
-    /** A process that was killed while it started holds up each of the released build by a minute. */
-    private void awaitReleased(final String what, final String log, final BooleanSupplier condition)
-    {
-        try
-        {
-            Processes.await(what, condition);
-        }
-        catch (final AssertionError heldUp)
-        {
-            Processes.await(what + ": " + processes.log(log), condition);
-        }
-    }
-
-    /** Starts another release with the directory of a member; null for today's. */
-    private Process replace(final Process member, final String name, final String nextName, final String classPath)
-        throws IOException, InterruptedException
-    {
-        member.destroy();
-        processes.awaitExit(member, name);
-        final String[] node = node(nextName.charAt(nextName.length() - 1) - '0');
-        final Process next = classPath == null ? processes.start(nextName, null, node) :
-            processes.startWith(classPath, nextName, node);
-        Processes.await(nextName + " takes part", () -> processes.log(nextName).contains(" ballot "));
-        final long seen = appended("newClient");
-        // On a slow machine all may be there before the last member is new.
-        Processes.await("commands go on", () -> appended("newClient") >= Math.min(LINES, seen + 50));
-        return next;
-    }
-
-    /** Uses a named subscription, which the released commit does not know. */
-    private void subscribe() throws InterruptedException
-    {
-        try (SynodClient client = SynodClient.connect(ClientConfig.defaults(addresses));
-            Subscription billing =
-                client.subscribe("billing", Start.beginning(), (sequence, timeNs, sessionId, buffer, at, length) -> {}))
-        {
-            Processes.await("commands for billing", () -> billing.poll(10) > 0);
-            assertTrue(billing.savePosition(Duration.ofSeconds(30)));
-        }
-    }
-
-    private void produce() throws InterruptedException, ExecutionException
-    {
-        try (SynodClient client = SynodClient.connect(ClientConfig.defaults(addresses));
-            LogProducer producer = client.openProducer("importer").get())
-        {
-            producer.append(1, new byte[]{'a'}).get();
-        }
-    }
-
-    private void assertHasAll()
-    {
-        final Processes.Run tail = Processes.synod("tail", "--members", addresses);
-        assertEquals(0, tail.exitCode(), tail.err());
-        for (final String client : List.of("oldClient", "newClient"))
-        {
-            final List<String> commands = tail.out().lines().filter(line -> line.contains(client))
-                .map(line -> line.substring(line.indexOf(client))).toList();
-            assertEquals(LINES, commands.size());
-            for (int i = 0; i < LINES; i++)
-            {
-                assertEquals(client + " " + i, commands.get(i));
-            }
-        }
+        return Stream.concat(Stream.of(command), Stream.of("--members", addresses)).toArray(String[]::new);
     }
 }

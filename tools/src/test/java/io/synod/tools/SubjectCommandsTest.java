@@ -110,7 +110,7 @@ class SubjectCommandsTest
     void aLogWithSubjectsIsNotRestoredBesideTheLastRelease() throws IOException, InterruptedException
     {
         assumeTrue(Boolean.getBoolean("synod.long"), "builds a release: only with -Dsynod.long=true");
-        final String jar = ReleasedDowngradeTest.build("1.0.0", directory);
+        final String jar = ReleasedBuild.jarOf("1.0.0", directory);
         try (Processes processes = new Processes(directory))
         {
             processes.start("source", null, withNamedLogs(0, "source-data"));
@@ -136,7 +136,7 @@ class SubjectCommandsTest
     void theLastReleaseGivesAnErrorOrTheRightResult() throws IOException, InterruptedException
     {
         assumeTrue(Boolean.getBoolean("synod.long"), "builds a release: only with -Dsynod.long=true");
-        final String jar = ReleasedDowngradeTest.build("1.0.0", directory);
+        final String jar = ReleasedBuild.jarOf("1.0.0", directory);
         addresses = String.join(",", Processes.addresses(2));
         try (Processes processes = new Processes(directory))
         {
