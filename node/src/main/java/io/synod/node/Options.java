@@ -12,6 +12,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,8 +25,8 @@ import io.synod.options.OptionText;
 import io.synod.protocol.ConfigException;
 
 /**
- * Reads options from files and command lines. Rejects what Java would silently misread: a comment after a value, or a
- * path that only a shell understands.
+ * Reads options from files and command lines. Rejects what Java would silently misread: a repeated option, a comment
+ * after a value, or a path that only a shell understands.
  * <p>
  * This type is public only for compatibility. Applications need not refer to it.
  */
@@ -48,22 +51,13 @@ public final class Options
      *
      * @param file the options file.
      * @return the options of the file.
-     * @throws ConfigException if the file cannot be read or a line is invalid; the message explains how to correct it.
+     * @throws ConfigException if the file cannot be read, a line is invalid, or an option is repeated.
      */
     public static Properties read(final Path file)
     {
-        final Properties properties = new Properties();
         try
         {
-            final String text = decode(file, Files.readAllBytes(file));
-            int lineNumber = 0;
-            for (final String line : text.lines().toList())
-            {
-                lineNumber++;
-                checkLine(file + ", line " + lineNumber + ": ", line);
-            }
-            properties.load(new StringReader(text));
-            return properties;
+            return parse(file, decode(file, Files.readAllBytes(file)).lines().toList());
         }
         catch (final NoSuchFileException ex)
         {
@@ -73,6 +67,53 @@ public final class Options
         {
             throw new ConfigException("the options file " + file + " cannot be read: " + ex.getMessage());
         }
+    }
+
+    private static Properties parse(final Path file, final List<String> lines) throws IOException
+    {
+        final Properties properties = new Properties();
+        final Map<String, Integer> lineNumbers = new HashMap<>();
+        int first = 0;
+        for (int last = 0; last < lines.size(); last++)
+        {
+            final String where = file + ", line " + (last + 1) + ": ";
+            checkLine(where, lines.get(last));
+            if (isContinued(where, lines.get(last)) && last + 1 < lines.size())
+            {
+                continue;
+            }
+            final Properties option = new Properties();
+            option.load(new StringReader(String.join("\n", lines.subList(first, last + 1))));
+            for (final String name : option.stringPropertyNames())
+            {
+                final Integer earlier = lineNumbers.put(name, first + 1);
+                if (earlier != null)
+                {
+                    throw new ConfigException(file + ": " + name + " is set twice, in line " + earlier + " and line " +
+                        (first + 1) + ": remove one of them, or join a list with commas");
+                }
+            }
+            properties.putAll(option);
+            first = last + 1;
+        }
+        return properties;
+    }
+
+    /** Allows a continuation only where no value can end, so that a path such as {@code data\} swallows no line. */
+    private static boolean isContinued(final String where, final String line)
+    {
+        final String text = line.stripLeading();
+        final String beforeBackslashes = text.replaceFirst("\\\\+$", "");
+        if (text.startsWith("#") || text.startsWith("!") || (text.length() - beforeBackslashes.length()) % 2 == 0)
+        {
+            return false;
+        }
+        if (!text.matches(".*[,=]\\s*\\\\"))
+        {
+            throw new ConfigException(where + "the backslash at the end would join the next line to the value: " +
+                "remove it, or continue a list after a comma");
+        }
+        return true;
     }
 
     private static void checkLine(final String where, final String line)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.options;
 
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,6 +35,7 @@ public final class OptionText
     private static final Pattern BLANKS_AROUND = Pattern.compile("^[\\s\\p{Z}\\p{Cf}]+|[\\s\\p{Z}\\p{Cf}]+$");
     private static final Pattern QUOTED = Pattern.compile("(['\"]).*\\1|\u201C.*\u201D|\u2018.*\u2019");
     private static final Pattern VARIABLE = Pattern.compile("\\$[({]|^\\$\\w");
+    private static final Pattern VARIABLE_IN_NAME = Pattern.compile("\\$[A-Za-z_]|%[A-Za-z_]\\w+%");
 
     private OptionText()
     {
@@ -84,12 +86,27 @@ public final class OptionText
         }
         try
         {
-            return Path.of(text);
+            final Path path = Path.of(text);
+            checkVariablesExist(name, text, path);
+            return path;
         }
         catch (final InvalidPathException ex)
         {
             throw new ConfigException(
                 name + "=" + text + " is not a valid path, " + ex.getReason() + ": " + localeAdvice());
+        }
+    }
+
+    /** A file may have a name such as {@code $USER}, so such a name is rejected only if the file is missing. */
+    private static void checkVariablesExist(final String name, final String text, final Path path)
+    {
+        for (Path part = path; part != null && part.getFileName() != null; part = part.getParent())
+        {
+            if (VARIABLE_IN_NAME.matcher(part.getFileName().toString()).find() && !Files.exists(part))
+            {
+                throw new ConfigException(name + "=" + text + " has a variable, which is not expanded: write its " +
+                    "value, or create " + part + " if that is its name");
+            }
         }
     }
 

@@ -2,11 +2,17 @@
 package io.synod.node;
 
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Properties;
+import java.util.SplittableRandom;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,6 +66,63 @@ final class OptionsTest
         assertEquals("disk #1", escaped.getProperty("b"));
         assertEquals("C:\\data", escaped.getProperty("c"));
         assertEquals("a#b", escaped.getProperty("d"));
+    }
+
+    @Test
+    void aRandomFileIsReadAsPropertiesReadsItUnlessItRepeatsAnOption() throws IOException
+    {
+        final SplittableRandom random = new SplittableRandom(4);
+        for (int i = 0; i < 300; i++)
+        {
+            final List<String> lines = new ArrayList<>();
+            final Map<String, Integer> lineNumbers = new HashMap<>();
+            String repetition = null;
+            for (int left = random.nextInt(7); left > 0 && repetition == null; left--)
+            {
+                final String name = "option" + random.nextInt(8);
+                lines.add(oneOf(random, "", " ", "# " + name + "=old", "  ! a path\\"));
+                final Integer earlier = lineNumbers.put(name, lines.size() + 1);
+                repetition = earlier == null ? null :
+                    name + " is set twice, in line " + earlier + " and line " + (lines.size() + 1) + ":";
+                lines.addAll((oneOf(random, "", "\t") + name + oneOf(random, "=", " = ", ": ", "=\\\n  ") +
+                    oneOf(random, "1", "C:\\\\", "0=a:1,\\\n  option1=b:2", "a, \\\nb,\\\nc")).lines().toList());
+            }
+            final String text = String.join(oneOf(random, "\n", "\r\n", "\r"), lines);
+            if (repetition == null)
+            {
+                final Properties expected = new Properties();
+                expected.load(new StringReader(text));
+                assertEquals(expected, read(text, StandardCharsets.UTF_8), text);
+            }
+            else
+            {
+                assertRefusal(text, StandardCharsets.UTF_8, repetition);
+            }
+        }
+    }
+
+    private static String oneOf(final SplittableRandom random, final String... choices)
+    {
+        return choices[random.nextInt(choices.length)];
+    }
+
+    @Test
+    void aBackslashAtTheEndOfAPathSwallowsNoOption()
+    {
+        assertRefusal("a=1\ndataDirectory=data\\\nkeys=k\n", StandardCharsets.UTF_8,
+            ", line 2: the backslash at the end would join the next line to the value");
+    }
+
+    @Test
+    void aPathHasNoVariableUnlessItExistsUnderThatName() throws IOException
+    {
+        for (final String name : List.of("$USER", "member-$ID", "%DATA%"))
+        {
+            final Path data = directory.resolve(name).resolve("data");
+            assertRefused("dataDirectory", data.toString(), "has a variable, which is not expanded");
+            Files.createDirectory(data.getParent());
+            assertEquals(data, Options.path("dataDirectory", data.toString()));
+        }
     }
 
     @Test

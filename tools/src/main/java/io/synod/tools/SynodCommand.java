@@ -15,6 +15,7 @@ import io.synod.tools.backup.BackupCommand;
 import io.synod.tools.cli.CommandGroup;
 import io.synod.tools.cli.Mistakes;
 import io.synod.tools.cli.StandardOutput;
+import io.synod.tools.cli.UniqueNames;
 import io.synod.tools.cluster.Hangup;
 import io.synod.tools.cluster.KeysCommand;
 import io.synod.tools.cluster.NodeCommand;
@@ -95,6 +96,7 @@ public final class SynodCommand extends CommandGroup
         final Mistakes mistakes = new Mistakes();
         return commandLine
             .setExpandAtFiles(false)
+            .setExecutionStrategy(new UniqueNames())
             .registerConverter(Path.class, new PathOption())
             .registerConverter(long.class, new NumberOption())
             .registerConverter(Long.class, new NumberOption())

@@ -124,8 +124,9 @@ final class BackupCommandsTest
     private Run restore(final String name, final int id, final String... more)
     {
         final List<String> args = new ArrayList<>(List.of("restore", file(), "--id", Integer.toString(id), "--dir",
-            dirOf(name, id), "--members", addresses, "--set", "segmentLength=4m"));
+            dirOf(name, id), "--members", addresses));
         args.addAll(List.of(more));
+        args.addAll(args.contains("--set") ? List.of() : List.of("--set", "segmentLength=4m"));
         return Processes.synod(args.toArray(new String[0]));
     }
 

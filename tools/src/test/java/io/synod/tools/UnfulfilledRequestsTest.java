@@ -87,9 +87,6 @@ final class UnfulfilledRequestsTest
         expect(1, "warning: --json is ignored with 'remove'", "subscriptions remove nobody --json");
         expect(0, "synod subscriptions: warning: --set etcd.listen is ignored by this command",
             "subscriptions --set etcd.listen=127.0.0.1:1");
-        expect(0, "warning: --set clusterName is ignored because another option",
-            "subscriptions --set clusterName=other --cluster-name synod");
-        assertEquals("", expect(0, "", "subscriptions --json --set clusterName=synod --cluster-name synod").err());
     }
 
     @Test

@@ -10,6 +10,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import io.synod.node.ClientConfig;
+import io.synod.options.OptionValues;
 import io.synod.protocol.ConfigException;
 import io.synod.transport.aeron.OwnHost;
 
@@ -43,6 +44,12 @@ public final class ClusterOptions
     public Properties given()
     {
         return settings.ofMember(Map.of());
+    }
+
+    /** See {@link OptionSettings#checkGatewayFlags}. */
+    public void checkGatewayFlags(final OptionValues withFlags)
+    {
+        settings.checkGatewayFlags(withFlags);
     }
 
     public boolean isSetOnCommandLine(final String name)

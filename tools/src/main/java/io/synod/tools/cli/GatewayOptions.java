@@ -205,7 +205,11 @@ public final class GatewayOptions
                     name + " has '" + part + "', must be a member id and a URL, as in 0=http://10.0.0.1:2379");
             }
             final int equals = part.indexOf('=');
-            urls.put(Integer.valueOf(part.substring(0, equals)), part.substring(equals + 1));
+            final Integer id = Integer.valueOf(part.substring(0, equals));
+            if (urls.put(id, part.substring(equals + 1)) != null)
+            {
+                throw new ConfigException(name + " has two URLs for member " + id + ": remove one");
+            }
         }
         return urls;
     }

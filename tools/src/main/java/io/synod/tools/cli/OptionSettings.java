@@ -3,6 +3,7 @@ package io.synod.tools.cli;
 
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Properties;
@@ -14,6 +15,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 import io.synod.node.Options;
+import io.synod.options.OptionValues;
+import io.synod.protocol.ConfigException;
 
 /** Reads options from a file and from the command line, which overrides the file. */
 public class OptionSettings
@@ -91,19 +94,31 @@ public class OptionSettings
     private Properties overridden(final Properties properties, final Map<String, String> commandLine)
     {
         settings.forEach(properties::setProperty);
-        if (keys != null)
-        {
-            properties.setProperty("keys", keys);
-        }
-        commandLine.forEach((name, value) ->
+        final Map<String, String> flags = new HashMap<>(commandLine);
+        flags.put("keys", keys);
+        flags.forEach((name, value) ->
         {
             if (value != null)
             {
+                rejectIfSet(name, "its own flag");
                 properties.setProperty(name, value);
             }
         });
-        warnIgnored(name -> !settings.get(name).equals(properties.getProperty(name)),
-            "because another option on the command line sets a different value");
         return properties;
+    }
+
+    /** Rejects a gateway option that is given both with {@code --set} and with its flag. */
+    public void checkGatewayFlags(final OptionValues withFlags)
+    {
+        GatewayOptions.all().stream().filter(option -> !withFlags.labelOf(option).equals(option.name()))
+            .forEach(option -> rejectIfSet(option.name(), withFlags.labelOf(option)));
+    }
+
+    private void rejectIfSet(final String name, final String flag)
+    {
+        if (settings.containsKey(name))
+        {
+            throw new ConfigException(name + " is given twice, with --set and with " + flag + ": remove one of them");
+        }
     }
 }

@@ -120,6 +120,7 @@ public abstract class GatewayCommand extends ToolCommand implements ServiceComma
         public ServerOptions readOptions()
         {
             final ServerOptions options = trial == null ? read() : trial;
+            cluster.checkGatewayFlags(options.gateways());
             if (!options.kinds().contains(GatewayKind.ETCD))
             {
                 warnIgnored("without an etcd gateway", "--cors");

@@ -197,6 +197,7 @@ public final class NodeCommand extends ToolCommand implements ServiceCommand
     ServerOptions readOptions()
     {
         final ServerOptions options = ServerOptions.ofMember(settings.read(memberFlags()), this::applyGatewayFlags);
+        settings.checkGatewayFlags(options.gateways());
         final List<GatewayKind> kinds = options.kinds();
         requireGateway(kinds.contains(GatewayKind.ETCD), "--etcd 127.0.0.1:2379", "--client-urls");
         requireGateway(kinds.contains(GatewayKind.ZOOKEEPER), "--zookeeper 127.0.0.1:2181",

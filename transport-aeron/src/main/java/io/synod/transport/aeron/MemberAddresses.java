@@ -2,6 +2,7 @@
 package io.synod.transport.aeron;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
@@ -58,7 +59,12 @@ public final class MemberAddresses
         {
             throw new ConfigException("members: is empty, " + FORM);
         }
-        return new MemberAddresses(Stream.of(text.split(",", -1)).map(part -> parsePart(part.strip())).toList());
+        final List<String> parts = Stream.of(text.split(",", -1)).map(String::strip).toList();
+        if (parts.contains(""))
+        {
+            throw refusal(text, "has a comma without a member before or after it: remove that comma");
+        }
+        return new MemberAddresses(parts.stream().map(MemberAddresses::parsePart).toList());
     }
 
     /**
@@ -97,6 +103,10 @@ public final class MemberAddresses
         if (equals < 0)
         {
             throw refusal(part, FORM);
+        }
+        if (part.matches("(?s).*:[0-9]+(\\s*;.*|[\\s|]+[0-9]+=.*)"))
+        {
+            throw refusal(part, "has another separator than a comma, " + FORM);
         }
         final String id = part.substring(0, equals);
         if (!id.matches("[0-9]{1,2}") || Integer.parseInt(id) > Ballot.MAX_MEMBER_ID)

@@ -3,6 +3,8 @@ package io.synod.transport.aeron;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,7 +62,7 @@ class MemberAddressesTest
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         ''                | members: is empty, must be a comma-separated list of id=host:port
-        0=a:1,            | members: '' must be a comma-separated list of id=host:port
+        0=a:1,            | members: '0=a:1,' has a comma without a member before or after it: remove that comma
         0=a:1,b:2         | members: 'b:2' must be a comma-separated list of id=host:port
         x=a:1             | members: 'x=a:1' has id 'x', must be a number in [0, 63]
         64=a:1            | members: '64=a:1' has id '64', must be a number in [0, 63]
@@ -80,6 +82,23 @@ class MemberAddressesTest
     void refusesWhatCannotBeReached(final String text, final String message)
     {
         assertEquals(message, assertThrows(ConfigException.class, () -> MemberAddresses.parse(text)).getMessage());
+    }
+
+    @Test
+    void aRandomListIsReadWithCommasAndAnyOtherSeparatorIsNamed()
+    {
+        final SplittableRandom random = new SplittableRandom(13);
+        final List<String> hosts = List.of("a", "10.0.0.1", "[::1]", "[fd00::2]", "node-1.example");
+        for (int i = 0; i < 200; i++)
+        {
+            final List<String> members = IntStream.range(0, 2 + random.nextInt(5))
+                .mapToObj(id -> id + "=" + hosts.get(random.nextInt(hosts.size())) + ":" + (1000 + id)).toList();
+            assertEquals(String.join(",", members),
+                MemberAddresses.parse(String.join(random.nextBoolean() ? "," : " , ", members)).toString());
+            final String wrong = String.join(List.of(" ", ";", " ; ", "\t", "\n", "|").get(random.nextInt(6)), members);
+            final String message = assertThrows(ConfigException.class, () -> MemberAddresses.parse(wrong)).getMessage();
+            assertTrue(message.contains("has another separator than a comma"), message);
+        }
     }
 
     @ParameterizedTest
