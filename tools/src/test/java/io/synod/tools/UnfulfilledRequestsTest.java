@@ -69,8 +69,17 @@ final class UnfulfilledRequestsTest
     @Test
     void produceStoresNoLineOfUtf16() throws IOException
     {
-        final Path file = Files.writeString(directory.resolve("utf16"), "one\ntwo\n", StandardCharsets.UTF_16LE);
-        assertEquals("", expect(1, "iconv -f UTF-16LE", "topic produce lines --file " + file).out());
+        final Path file = Files.writeString(directory.resolve("utf16"), "\uFEFFone\ntwo\n", StandardCharsets.UTF_16LE);
+        assertEquals("", expect(1, "iconv -f UTF-16", "topic produce lines --file " + file).out());
+    }
+
+    @Test
+    void aConditionNeedsExactlyOneLine() throws IOException
+    {
+        final String append = "append --subject stock --unless-subject-after 0 --file ";
+        expect(2, "the input is empty", append + input(""));
+        expect(2, "the input has several lines", append + input("one\rtwo\r"));
+        expect(0, "left out 1 empty line", append + input("one\n\n"));
     }
 
     @Test

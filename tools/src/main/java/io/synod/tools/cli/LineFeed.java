@@ -4,6 +4,7 @@ package io.synod.tools.cli;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayDeque;
+import java.util.Optional;
 import java.util.Queue;
 
 import io.synod.support.Daemon;
@@ -22,20 +23,38 @@ public final class LineFeed
      * and {@link #MAX_BYTES} bytes. A line above that size is accepted only into an empty queue.
      */
     private final Queue<byte[]> lines = new ArrayDeque<>();
+    private final boolean keepsEveryLine;
     private long bytes;
+    /** The empty lines that are held back until more text follows. Other threads read it after {@link #isRead}. */
+    private long heldLines;
+    private boolean hasText;
     private volatile boolean isRead;
     private volatile IOException problem;
 
-    private LineFeed()
+    private LineFeed(final boolean keepsEveryLine)
     {
+        this.keepsEveryLine = keepsEveryLine;
     }
 
-    /** Begins to read lines for {@link #poll}. The stream is read to its end, but not closed. */
+    /**
+     * Begins to read lines for {@link #poll}. The stream is read to its end, but not closed. Empty lines after the last
+     * text are left out, because editors add them.
+     */
     public static LineFeed of(final InputStream in)
     {
-        final LineFeed feed = new LineFeed();
-        Daemon.start("synod-lines", () -> feed.run(new LineReader(in)));
-        return feed;
+        return new LineFeed(false).start(in);
+    }
+
+    /** Like {@link #of}, for input in which an empty line has a meaning even at the end. */
+    public static LineFeed ofEveryLine(final InputStream in)
+    {
+        return new LineFeed(true).start(in);
+    }
+
+    private LineFeed start(final InputStream in)
+    {
+        Daemon.start("synod-lines", () -> run(new LineReader(in)));
+        return this;
     }
 
     private void run(final LineReader reader)
@@ -44,7 +63,7 @@ public final class LineFeed
         {
             for (byte[] line = reader.next(); line != null; line = reader.next())
             {
-                put(line);
+                putOrHold(line);
             }
         }
         catch (final InterruptedException ex)
@@ -63,6 +82,21 @@ public final class LineFeed
         {
             isRead = true;
         }
+    }
+
+    private void putOrHold(final byte[] line) throws InterruptedException
+    {
+        if (line.length == 0 && hasText && !keepsEveryLine)
+        {
+            heldLines++;
+            return;
+        }
+        for (; heldLines > 0; heldLines--)
+        {
+            put(new byte[0]);
+        }
+        hasText |= line.length > 0;
+        put(line);
     }
 
     private synchronized void put(final byte[] line) throws InterruptedException
@@ -102,6 +136,13 @@ public final class LineFeed
     public synchronized int waiting()
     {
         return lines.size();
+    }
+
+    /** A message about the empty lines that were left out at the end of the input, if there were any. */
+    public Optional<String> omission()
+    {
+        return isRead && heldLines > 0 ? Optional.of("left out " + heldLines +
+            (heldLines == 1 ? " empty line" : " empty lines") + " at the end of the input") : Optional.empty();
     }
 
     /** The error that has ended the input; null if there was none. */

@@ -1,91 +1,68 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.cli;
 
-import java.io.ByteArrayOutputStream;
+import java.io.BufferedReader;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.Arrays;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
 
-/** Splits a stream into lines of bytes, without their LF or CRLF. It never waits for input beyond the end of a line. */
-final class LineReader
+/**
+ * Splits a stream into lines of bytes, without their LF, CRLF or CR. It never waits for input beyond the end of a line.
+ * ISO 8859-1 maps each byte to one character and back, so lines may be binary or in any encoding.
+ */
+public final class LineReader
 {
     private static final int MAX_LINE_LENGTH = 16 << 20;
-    private static final int CHUNK_LENGTH = 1 << 16;
-    /** The byte order mark that some editors write at the start of a file. It is not part of the first line. */
-    private static final byte[] UTF_8_MARK = {(byte)0xEF, (byte)0xBB, (byte)0xBF};
+    /** The byte order mark of UTF-8. Some editors start a file with it, so joined files have it before any line. */
+    private static final String MARK = "\u00EF\u00BB\u00BF";
 
-    private final InputStream in;
-    private final byte[] chunk = new byte[CHUNK_LENGTH];
-    private int position;
-    private int limit;
+    private final BufferedReader reader;
+    private long bytesSinceLine;
     private boolean isFirst = true;
-    private boolean isEnded;
 
-    LineReader(final InputStream in)
+    public LineReader(final InputStream in)
     {
-        this.in = in;
+        reader = new BufferedReader(new InputStreamReader(new Bounded(in), StandardCharsets.ISO_8859_1));
     }
 
     /** The next line; null at the end of the stream. */
-    byte[] next() throws IOException
+    public byte[] next() throws IOException
     {
-        final byte[] bytes = untilLineFeed();
-        if (isFirst && Utf16.isFirstLine(bytes, !isEnded, position < limit ? chunk[position] & 0xFF : Utf16.UNKNOWN))
-        {
-            throw new IOException("the input is UTF-16: save it as UTF-8, or convert it: iconv -f " +
-                Utf16.encodingOf(bytes) + " -t UTF-8");
-        }
-        final int from = isFirst ? lengthOfMark(bytes) : 0;
-        isFirst = false;
-        if (isEnded && from == bytes.length)
+        final String line = reader.readLine();
+        bytesSinceLine = 0;
+        if (line == null)
         {
             return null;
         }
-        final boolean isCrLf = !isEnded && bytes.length > 0 && bytes[bytes.length - 1] == '\r';
-        return from == 0 && !isCrLf ? bytes : Arrays.copyOfRange(bytes, from, bytes.length - (isCrLf ? 1 : 0));
-    }
-
-    private byte[] untilLineFeed() throws IOException
-    {
-        final ByteArrayOutputStream line = new ByteArrayOutputStream(0);
-        while (fill())
+        if (isFirst && (line.startsWith("\u00FF\u00FE") || line.startsWith("\u00FE\u00FF")) && line.contains("\0"))
         {
-            final int from = position;
-            while (position < limit && chunk[position] != '\n')
-            {
-                position++;
-            }
-            if (line.size() + position - from > MAX_LINE_LENGTH)
-            {
-                throw new IOException("a line of more than " + MAX_LINE_LENGTH +
-                    " bytes: that is too long for a command");
-            }
-            line.write(chunk, from, position - from);
-            if (position < limit)
-            {
-                position++;
-                break;
-            }
+            throw new IOException("the input is UTF-16: save it as UTF-8, or convert it: iconv -f UTF-16 -t UTF-8");
         }
-        return line.toByteArray();
+        isFirst = false;
+        return line.substring(line.startsWith(MARK) ? MARK.length() : 0).getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /** Reads the next chunk if this one is used up. Returns false at the end of the stream. */
-    private boolean fill() throws IOException
+    /** Keeps input without line ends from filling the heap. */
+    private final class Bounded extends FilterInputStream
     {
-        if (position == limit && !isEnded)
+        private Bounded(final InputStream in)
         {
-            final int length = in.read(chunk, 0, CHUNK_LENGTH);
-            isEnded = length < 0;
-            position = 0;
-            limit = Math.max(length, 0);
+            super(in);
         }
-        return !isEnded;
-    }
 
-    private static int lengthOfMark(final byte[] firstLine)
-    {
-        final int length = UTF_8_MARK.length;
-        return firstLine.length >= length && Arrays.equals(firstLine, 0, length, UTF_8_MARK, 0, length) ? length : 0;
+        @Override
+        public int read(final byte[] bytes, final int offset, final int length) throws IOException
+        {
+            if (bytesSinceLine > MAX_LINE_LENGTH)
+            {
+                throw new IOException(
+                    "a line of more than " + MAX_LINE_LENGTH + " bytes: that is too long for a command");
+            }
+            final int count = in.read(bytes, offset, length);
+            bytesSinceLine += Math.max(0, count);
+            return count;
+        }
     }
 }

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import picocli.CommandLine.Command;
@@ -27,6 +26,7 @@ import io.synod.support.AppendPart;
 import io.synod.support.SubjectText;
 import io.synod.tools.cli.ClientCommand;
 import io.synod.tools.cli.LineFeed;
+import io.synod.tools.cli.LineReader;
 import io.synod.tools.cli.LogChoice;
 import io.synod.tools.cli.StandardOutput;
 import io.synod.tools.cli.StopSignal;
@@ -39,8 +39,8 @@ import io.synod.tools.cli.TimeoutDiagnosis;
     description = {
         "Appends each line of standard input or of a file as one command.",
         "Prints each command's sequence number in input order, or 'unknown' or 'refused' if it has none. Prints a " +
-            "summary to standard error. Line endings (LF or CRLF) and a leading byte order mark are not part of a " +
-            "command. A refused line, such as one that is too long, stops the command."
+            "summary to standard error. A line ends at LF, CRLF or CR. Empty lines at the end are left out. A " +
+            "refused line, such as one that is too long, stops the command."
     },
     footer = {
         "",
@@ -110,6 +110,7 @@ public final class AppendCommand extends ClientCommand
             final AppendRun run = new AppendRun(appender, lines, pacer, isQuiet ? null : printer, err,
                 timeoutNs, stop::isRequested, () -> TimeoutDiagnosis.probe(config));
             final int exitCode = run.run(offer);
+            lines.omission().ifPresent(this::printError);
             return lines.problem() == null ? exitCode : printError(lines.problem().getMessage());
         }
     }
@@ -146,9 +147,18 @@ public final class AppendCommand extends ClientCommand
         try (InputStream in = open())
         {
             final byte[] input = in.readNBytes(RemoteClient.MAX_BYTES + 1);
-            if (IntStream.range(0, input.length - 1).anyMatch(i -> input[i] == '\n'))
+            final LineReader lines = new LineReader(new ByteArrayInputStream(input));
+            final byte[] command = lines.next();
+            if (command == null)
             {
-                throw mistake("a condition applies to one command, but the input has several lines");
+                throw mistake("a condition applies to one command, but the input is empty");
+            }
+            for (byte[] line = lines.next(); line != null; line = lines.next())
+            {
+                if (line.length > 0 || command.length == 0)
+                {
+                    throw mistake("a condition applies to one command, but the input has several lines");
+                }
             }
             return new ByteArrayInputStream(input);
         }

@@ -28,6 +28,7 @@ import io.synod.Codec;
 import io.synod.SynodException;
 import io.synod.failure.SynodFailure;
 import io.synod.protocol.ConfigException;
+import io.synod.support.QueueMemory;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.LineFeed;
 import io.synod.tools.cli.Mistakes;
@@ -51,6 +52,12 @@ import io.synod.topics.compaction.Compaction;
 final class ProduceCommand extends TopicCommand.OneTopic
 {
     private static final int WINDOW = 1024;
+    /** At least what the client's queue counts for a record besides its bytes. */
+    private static final int OVERHEAD = 512;
+
+    private record Sent(CompletableFuture<RecordId> outcome, int bytes)
+    {
+    }
 
     @Option(names = "--file", paramLabel = "FILE", description = "Reads this file. Default: standard input.")
     private Path file;
@@ -72,9 +79,12 @@ final class ProduceCommand extends TopicCommand.OneTopic
     @Option(names = "--quiet", description = "Prints nothing for each record.")
     private boolean isQuiet;
 
-    private final Queue<CompletableFuture<RecordId>> inFlight = new ArrayDeque<>();
+    private final Queue<Sent> inFlight = new ArrayDeque<>();
+    /** Keeps the client's queue from filling, because {@code append} would then block without a timeout. */
+    private final long windowBytes = QueueMemory.bytes() / 4;
     private final Map<String, String> headers = new LinkedHashMap<>();
     private final BitSet usedPartitions = new BitSet();
+    private long bytesInFlight;
     private int longestRecord;
     /** Whether the cluster might refuse the last record sent, so that the next line must wait for its outcome. */
     private boolean isProbing;
@@ -97,8 +107,10 @@ final class ProduceCommand extends TopicCommand.OneTopic
                 throw new ConfigException("the topic is compacted, so each record needs a key: give --key or " +
                     "--separator");
             }
-            final LineFeed lines = LineFeed.of(opened == null ? System.in : opened);
+            final InputStream in = opened == null ? System.in : opened;
+            final LineFeed lines = "".equals(nullValue) ? LineFeed.ofEveryLine(in) : LineFeed.of(in);
             sendAll(topic, lines);
+            lines.omission().ifPresent(this::printError);
             return lines.problem() == null ? exitCode : printError(lines.problem().getMessage());
         }
         catch (final IOException ex)
@@ -151,7 +163,7 @@ final class ProduceCommand extends TopicCommand.OneTopic
         {
             if (!isQuiet)
             {
-                inFlight.forEach(each -> out.println(textOf(each)));
+                inFlight.forEach(each -> out.println(textOf(each.outcome())));
             }
             out.flush();
         }
@@ -160,7 +172,8 @@ final class ProduceCommand extends TopicCommand.OneTopic
     private boolean maySend()
     {
         return exitCode == Exit.OK &&
-            (inFlight.isEmpty() || (!isProbing && inFlight.size() < WINDOW && !inFlight.element().isDone()));
+            (inFlight.isEmpty() || (!isProbing && inFlight.size() < WINDOW && bytesInFlight < windowBytes &&
+                !inFlight.element().outcome().isDone()));
     }
 
     /**
@@ -181,8 +194,11 @@ final class ProduceCommand extends TopicCommand.OneTopic
         isProbing = command.length > longestRecord || !usedPartitions.get(partition);
         longestRecord = Math.max(longestRecord, command.length);
         usedPartitions.set(partition);
-        inFlight.add(
-            topic.partitionLog(partition).append(command).thenApply(sequence -> new RecordId(partition, sequence)));
+        final Sent sent = new Sent(
+            topic.partitionLog(partition).append(command).thenApply(sequence -> new RecordId(partition, sequence)),
+            command.length + OVERHEAD);
+        inFlight.add(sent);
+        bytesInFlight += sent.bytes();
     }
 
     /** Encodes a line as a record. Returns empty if the line lacks the separator. */
@@ -210,9 +226,9 @@ final class ProduceCommand extends TopicCommand.OneTopic
      */
     private void report(final PrintWriter out) throws InterruptedException
     {
-        final CompletableFuture<RecordId> oldest = inFlight.element();
+        final CompletableFuture<RecordId> oldest = inFlight.element().outcome();
         final Throwable failure = await(oldest.handle((id, ex) -> ex));
-        inFlight.remove();
+        bytesInFlight -= inFlight.remove().bytes();
         reported++;
         if (failure != null && exitCode == Exit.OK)
         {

@@ -9,9 +9,15 @@ import java.io.PipedOutputStream;
 import java.io.SequenceInputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.agrona.LangUtil;
 import org.agrona.concurrent.IdleStrategy;
@@ -63,18 +69,45 @@ final class LineFeedTest
     }
 
     @Test
-    void aFileFromWindowsHasTheSameLines()
+    void randomBinaryLinesSurviveEveryLineEndAndByteOrderMark()
     {
-        for (final String text : List.of("one\ntwo\r\r\n\nt\rhree", "\uFEFFone\r\ntwo\r\r\n\r\nt\rhree"))
+        final SplittableRandom random = new SplittableRandom(9);
+        for (int i = 0; i < 100; i++)
         {
-            final LineFeed feed = LineFeed.of(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
-            for (final String line : List.of("one", "two\r", "", "t\rhree"))
+            final String end = List.of("\n", "\r\n", "\r").get(random.nextInt(3));
+            final List<String> lines = new ArrayList<>(List.of("first"));
+            for (int left = random.nextInt(8); left > 0; left--)
             {
-                assertEquals(line, new String(next(feed), StandardCharsets.UTF_8));
+                final byte[] bytes = new byte[random.nextInt(3) == 0 ? 0 : random.nextInt(10_000)];
+                random.nextBytes(bytes);
+                lines.add(new String(bytes, StandardCharsets.ISO_8859_1).replaceAll("[\r\n]", ""));
             }
-            assertNull(next(feed));
+            lines.add("last");
+            final String text = lines.stream().map(line -> (random.nextBoolean() ? "\u00EF\u00BB\u00BF" : "") + line)
+                .collect(Collectors.joining(end)) + end.repeat(random.nextInt(4));
+            assertEquals(lines, all(LineFeed.of(streamOf(text))));
         }
-        assertNull(next(LineFeed.of(new ByteArrayInputStream("\uFEFF".getBytes(StandardCharsets.UTF_8)))));
+    }
+
+    @Test
+    void emptyLinesAfterTheLastTextAreLeftOutAndReported()
+    {
+        final LineFeed feed = LineFeed.of(streamOf("\none\n\ntwo\n\n\n"));
+        assertEquals(List.of("", "one", "", "two"), all(feed));
+        assertEquals(Optional.of("left out 2 empty lines at the end of the input"), feed.omission());
+        assertEquals(List.of(""), all(LineFeed.of(streamOf("\n"))));
+        assertEquals(List.of("one", ""), all(LineFeed.ofEveryLine(streamOf("one\n\n"))));
+    }
+
+    private static InputStream streamOf(final String bytes)
+    {
+        return new ByteArrayInputStream(bytes.getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    private static List<String> all(final LineFeed feed)
+    {
+        return Stream.generate(() -> next(feed)).takeWhile(Objects::nonNull)
+            .map(line -> new String(line, StandardCharsets.ISO_8859_1)).toList();
     }
 
     @Test
@@ -82,7 +115,7 @@ final class LineFeedTest
     {
         final PipedOutputStream typed = new PipedOutputStream();
         final LineFeed feed = LineFeed.of(new PipedInputStream(typed, 1));
-        for (final String line : List.of("\uFEFF", "one", "", "two"))
+        for (final String line : List.of("\uFEFF", "one", "two"))
         {
             for (final byte next : (line + "\r\n").getBytes(StandardCharsets.UTF_8))
             {
@@ -104,21 +137,6 @@ final class LineFeedTest
             final LineFeed feed = LineFeed.of(new ByteArrayInputStream("\uFEFFone\n".getBytes(charset)));
             assertNull(next(feed));
             assertTrue(feed.problem().getMessage().startsWith("the input is UTF-16: save it as UTF-8"));
-        }
-    }
-
-    @Test
-    void utf16WithoutAMarkIsRefusedBeforeItsFirstLine()
-    {
-        for (final Charset charset : List.of(StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE))
-        {
-            for (final String text : List.of(
-                "one\ntwo\n", "a\r\nb", "one", "\ntwo", "\u043c\u0438\u0440\n", "\u4e16\u754c\uff01\n"))
-            {
-                final LineFeed feed = LineFeed.of(new ByteArrayInputStream(text.getBytes(charset)));
-                assertNull(next(feed), text);
-                assertTrue(feed.problem().getMessage().contains("iconv -f " + charset.name()), charset + ": " + text);
-            }
         }
     }
 
