@@ -75,6 +75,12 @@ public abstract class DelegatingSubscription implements Subscription
     }
 
     @Override
+    public void advance(final ReadMark mark)
+    {
+        commands.advance(mark);
+    }
+
+    @Override
     public void close()
     {
         isClosed = true;

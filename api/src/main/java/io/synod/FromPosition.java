@@ -177,7 +177,7 @@ public final class FromPosition extends DelegatingSubscription
     {
         if (needsAnchor && commands.nextSequence() >= position.nextSequence())
         {
-            // The log is a filtered view that hides the anchor, so no reader of this view can have saved the position.
+            // The log is a wrapper that hides the anchor, so the position cannot be checked.
             failure = PositionException.afterOtherCommand(position, position.timeNs());
             throw failure;
         }
@@ -236,6 +236,13 @@ public final class FromPosition extends DelegatingSubscription
     public long nextSequence()
     {
         return needsAnchor ? position.nextSequence() : commands.nextSequence();
+    }
+
+    @Override
+    public void advance(final ReadMark mark)
+    {
+        mark.startAt(position);
+        commands.advance(mark);
     }
 
     @Override

@@ -41,8 +41,8 @@ public interface Listener extends AutoCloseable
      * @param timeout  how long to wait.
      * @return false if the timeout expired first.
      * @throws InterruptedException if this thread is interrupted.
-     * @throws SynodException if the listener stops before that command, with its failure as the cause; or if the
-     *     handler calls this method and would wait for itself.
+     * @throws SynodException if the listener stops before that command, or has stopped because its log was restored or
+     *     dropped, with its failure as the cause; or if the handler calls this method and would wait for itself.
      */
     boolean awaitHandled(long sequence, Duration timeout) throws InterruptedException;
 
@@ -52,7 +52,7 @@ public interface Listener extends AutoCloseable
      *
      * @return false if the timeout expired first, for example because there is no leader.
      * @throws InterruptedException if this thread is interrupted.
-     * @throws SynodException       as for {@link #awaitHandled}, or if the log is closed.
+     * @throws SynodException       as for {@link #awaitHandled}, or if the listener has failed, or the log is closed.
      */
     default boolean awaitCaughtUp(final Duration timeout) throws InterruptedException
     {
@@ -60,8 +60,9 @@ public interface Listener extends AutoCloseable
     }
 
     /**
-     * Asks the leader how far this listener is behind, without blocking. The future waits while there is no leader, so
-     * a listener that is cut off never reports 0. Completing the future cancels the request.
+     * Asks the leader how far this listener is behind, without blocking. The future waits while there is no leader,
+     * and until the listener has found its start. It fails with {@link SynodException} if the listener has failed.
+     * Completing the future cancels the request.
      *
      * @return the number of commands that the listener has yet to pass, including those that its filter will drop.
      */
@@ -73,7 +74,18 @@ public interface Listener extends AutoCloseable
     /** Returns the sequence of the next command to handle. */
     long nextSequence();
 
-    /** Returns whether the listener is running and has a member to read from. */
+    /**
+     * Returns the position after the commands that the listener has handled or skipped, or that its filter has dropped.
+     * Unlike {@link Message#position}, it also advances while a filter matches nothing. Store it from time to time and
+     * after {@link #close}, and resume with {@link Start#position(LogPosition)}. In the handler, the current command is
+     * not included.
+     */
+    default LogPosition position()
+    {
+        return LogPosition.ofSequence(nextSequence());
+    }
+
+    /** Returns whether the listener is running, has a member to read from, and is not {@linkplain #status stalled}. */
     boolean isServed();
 
     /** Returns the listener's health, and the counts of its {@link ErrorPolicy}. It does not block. */

@@ -57,7 +57,8 @@ public record ListenerStatus(
 
     /**
      * Returns whether the listener or one of its partitions has been unable to read for several seconds: no member
-     * serves it, or commands are waiting and do not arrive. {@link #cause} has the details. The listener keeps trying.
+     * serves it, there is no leader, or commands are waiting and do not arrive. {@link #cause} has the details. The
+     * listener keeps trying.
      */
     public boolean isStalled()
     {

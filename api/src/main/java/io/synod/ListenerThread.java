@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongUnaryOperator;
 
 import org.agrona.DirectBuffer;
 import org.agrona.LangUtil;
@@ -42,6 +43,10 @@ final class ListenerThread implements Listener, ListenerLoop.Task
     private final ListenerLoop loop;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition progress = lock.newCondition();
+    /** Advances before {@link #handledThrough}. */
+    private final ReadMark mark = new ReadMark();
+    /** Completes once {@link #nextSequence()} is where the listener really reads, or the listener has stopped. */
+    private final CompletableFuture<Void> started = new CompletableFuture<>();
     private volatile boolean isClosing;
     private volatile boolean isServed;
     private volatile long nextSequence;
@@ -51,7 +56,7 @@ final class ListenerThread implements Listener, ListenerLoop.Task
     private volatile long awaited = Long.MAX_VALUE;
     /** Whether the handler is running. It stays true if the handler's failure stops the listener. */
     private boolean isInHandler;
-    private boolean wasServed;
+    private boolean hasStarted;
 
     /** Thrown to end a poll without consuming the current command, which the subscription then delivers again. */
     private static final class RetryLater extends RuntimeException
@@ -80,6 +85,7 @@ final class ListenerThread implements Listener, ListenerLoop.Task
         reports.watch(subscription);
         subscription.returnOnSkip();
         nextSequence = subscription.nextSequence();
+        subscription.advance(mark);
         try
         {
             loop.start();
@@ -103,8 +109,10 @@ final class ListenerThread implements Listener, ListenerLoop.Task
         if (sequence - 1 > handledThrough.getPlain())
         {
             // A filter has dropped the commands in between.
+            subscription.advance(mark);
             publishHandled(sequence - 1);
         }
+        publishStarted();
         while (!attempts.isFailing() || isRetryDue())
         {
             try
@@ -126,6 +134,7 @@ final class ListenerThread implements Listener, ListenerLoop.Task
             }
         }
         isInHandler = false;
+        mark.advance(sequence + 1, timeNs);
         publishHandled(sequence);
         if (isClosing)
         {
@@ -178,7 +187,7 @@ final class ListenerThread implements Listener, ListenerLoop.Task
     {
         try
         {
-            final int delivered = subscription.poll(limit, wasServed ? WAIT : FIRST_WAIT);
+            final int delivered = subscription.poll(limit, hasStarted ? WAIT : FIRST_WAIT);
             publish(delivered > 0);
             commitDeadLetters();
             return delivered;
@@ -210,14 +219,28 @@ final class ListenerThread implements Listener, ListenerLoop.Task
     private void publish(final boolean hasRead)
     {
         final long next = subscription.nextSequence();
+        subscription.advance(mark);
         nextSequence = next;
         isServed = subscription.isServed();
         // The commands before a stored position count as handled only once the position has proved valid.
         final boolean isValid = !(subscription instanceof DelegatingSubscription resumed) || resumed.isChecked();
-        wasServed |= isServed && isValid;
-        if ((hasRead || isServed) && isValid && next - 1 > handledThrough.getPlain())
+        if ((hasRead || isServed) && isValid)
+        {
+            publishStarted();
+        }
+        if (hasStarted && next - 1 > handledThrough.getPlain())
         {
             publishHandled(next - 1);
+        }
+    }
+
+    private void publishStarted()
+    {
+        if (!hasStarted)
+        {
+            hasStarted = true;
+            // On another thread, because the application's callbacks of lag() may wait for this listener.
+            final CompletableFuture<?> unused = started.completeAsync(() -> null);
         }
     }
 
@@ -267,6 +290,7 @@ final class ListenerThread implements Listener, ListenerLoop.Task
     public void onStopped()
     {
         signal();
+        started.complete(null);
         if (loop.failure() != null)
         {
             reports.log(Level.ERROR, description + " has stopped before command " + nextSequence, loop.failure());
@@ -290,14 +314,13 @@ final class ListenerThread implements Listener, ListenerLoop.Task
             {
                 final boolean isStopped = loop.isStopped();
                 awaited = Math.min(awaited, sequence);
-                if (handledThrough.get() >= sequence)
+                if (handledThrough.get() >= sequence && !hasLostItsLog())
                 {
                     return true;
                 }
                 if (isStopped)
                 {
-                    throw new SynodException(Reason.CLOSED, description + " has stopped before command " +
-                        nextSequence + (loop.failure() == null ? "" : ": " + loop.failure()), loop.failure());
+                    throw stopped();
                 }
                 if (loop.isOwnThread())
                 {
@@ -317,12 +340,28 @@ final class ListenerThread implements Listener, ListenerLoop.Task
         }
     }
 
+    /** Whether the sequences that this listener has passed may now belong to other commands. */
+    private boolean hasLostItsLog()
+    {
+        final Throwable failure = loop.failure();
+        return failure != null &&
+            (Causes.hasReason(failure, Reason.CLUSTER_REPLACED) || Causes.hasReason(failure, Reason.NO_SUCH_LOG));
+    }
+
+    private SynodException stopped()
+    {
+        final Throwable failure = loop.failure();
+        return new SynodException(Reason.CLOSED,
+            description + " has stopped before command " + nextSequence + (failure == null ? "" : ": " + failure),
+            failure);
+    }
+
     @Override
     public boolean awaitCaughtUp(final Duration timeout) throws InterruptedException
     {
         Objects.requireNonNull(timeout, "timeout must not be null");
         final long startNs = System.nanoTime();
-        final CompletableFuture<Long> end = log.endSequence();
+        final CompletableFuture<Long> end = withEnd(next -> next);
         try
         {
             final long last = end.get(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS) - 1;
@@ -334,7 +373,8 @@ final class ListenerThread implements Listener, ListenerLoop.Task
         }
         catch (final ExecutionException ex)
         {
-            throw new SynodException(Causes.reasonOf(ex), ex.getCause().getMessage(), ex.getCause());
+            throw loop.failure() != null ? stopped() :
+                new SynodException(Causes.reasonOf(ex), ex.getCause().getMessage(), ex.getCause());
         }
         finally
         {
@@ -345,10 +385,40 @@ final class ListenerThread implements Listener, ListenerLoop.Task
     @Override
     public CompletableFuture<Long> lag()
     {
+        return withEnd(next -> Math.max(0, next - nextSequence()));
+    }
+
+    /** Applies a function to the end of the log, once that can be compared with this listener's position. */
+    private CompletableFuture<Long> withEnd(final LongUnaryOperator function)
+    {
+        if (loop.failure() != null)
+        {
+            return CompletableFuture.failedFuture(stopped());
+        }
+        final LogPosition before = position();
         final CompletableFuture<Long> end = log.endSequence();
-        final CompletableFuture<Long> lag = end.thenApply(next -> Math.max(0, next - nextSequence()));
-        final CompletableFuture<?> unused = lag.whenComplete((commands, failure) -> end.cancel(false));
-        return lag;
+        final CompletableFuture<Long> result = end.thenCompose(next -> started.thenApply(done ->
+        {
+            if (loop.failure() != null)
+            {
+                throw stopped();
+            }
+            // The lookup can reach a restored cluster before the subscription does.
+            if (before.timeNs() != LogPosition.UNKNOWN_TIME && before.nextSequence() > next)
+            {
+                throw new SynodException(Reason.CLUSTER_REPLACED, description + " has passed commands that the log " +
+                    "no longer has, perhaps after a restore from a backup: rebuild its state with a new listener");
+            }
+            return function.applyAsLong(next);
+        }));
+        final CompletableFuture<?> unused = result.whenComplete((value, failure) -> end.cancel(false));
+        return result;
+    }
+
+    @Override
+    public LogPosition position()
+    {
+        return mark.position(log.logId());
     }
 
     @Override
@@ -360,7 +430,7 @@ final class ListenerThread implements Listener, ListenerLoop.Task
     @Override
     public boolean isServed()
     {
-        return isServed;
+        return isServed && subscription.stall().isEmpty();
     }
 
     @Override

@@ -133,9 +133,10 @@ public interface Subscription extends AutoCloseable
     }
 
     /**
-     * Returns whether a member was serving this subscription at the last poll. If not, no commands can arrive.
+     * Returns whether a member was serving this subscription at the last poll.
      *
-     * @return false while the subscription is looking for a member.
+     * @return false while the subscription is looking for its start or for a member, and once it has been without a
+     *         leader for five seconds, because it may then be missing commands.
      */
     default boolean isServed()
     {
@@ -185,6 +186,32 @@ public interface Subscription extends AutoCloseable
 
     /** Returns the sequence of the next command to be delivered, which is at least 1. */
     long nextSequence();
+
+    /**
+     * Returns the position after the commands that this subscription has delivered, or that its filter has dropped.
+     * Store it with their effects, and resume with {@link Start#position(LogPosition)}. In the handler, the current
+     * command is not included.
+     *
+     * @param log the log or view that opened this subscription.
+     */
+    default LogPosition position(final OrderedLog log)
+    {
+        final ReadMark mark = new ReadMark();
+        advance(mark);
+        return mark.position(log.logId());
+    }
+
+    /**
+     * Advances a mark to this subscription's position.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag")
+    @Internal
+    default void advance(final ReadMark mark)
+    {
+        mark.advance(nextSequence(), LogPosition.UNKNOWN_TIME);
+    }
 
     /**
      * Closes the subscription. Any thread may call this method; it waits for a running {@link #poll} to return. If the

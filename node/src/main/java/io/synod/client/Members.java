@@ -370,8 +370,13 @@ public final class Members
         {
             return isJournalFull ? Appender.JOURNAL_FULL : 0;
         }
-        final boolean isFull = Arrays.stream(members).anyMatch(one -> one.refusal == Refusals.CONNECTION_LIMIT);
-        return isFull ? Appender.CONNECTION_LIMIT : Appender.NOT_CONNECTED;
+        return hasLeader() ? Appender.CONNECTION_LIMIT : Appender.NOT_CONNECTED;
+    }
+
+    /** Whether a member reports that it leads, even if it has no connection left for this client. */
+    public boolean hasLeader()
+    {
+        return leader != NOBODY || Arrays.stream(members).anyMatch(one -> one.refusal == Refusals.CONNECTION_LIMIT);
     }
 
     /** A counter that increases whenever requests may have to be resent. */

@@ -5,6 +5,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableDirectByteBuffer;
 
 import io.synod.CommandHandler;
+import io.synod.LogPosition;
+import io.synod.ReadMark;
 import io.synod.annotation.Internal;
 import io.synod.protocol.MemberSet;
 import io.synod.support.SubjectFilter;
@@ -45,9 +47,12 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     private SubjectFilter filter;
     private long skipped;
     private long nextSequence;
+    /** The last position after a command whose time is known. A skip has only the time of its last command. */
+    private final ReadMark mark = new ReadMark();
     private int serving;
     private long subscriptionId;
     private boolean isSubscribed;
+    private boolean isAccepted;
     /** Whether a part with the next command has arrived since the last {@link #work}. */
     private boolean hasAdvanced;
     /** Since when the next command is known to be decided, and nothing of it has arrived. */
@@ -80,6 +85,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
         truncations = new Truncations(members, times.memberTimeoutNs());
         watch = new FeedWatch(links, times.memberTimeoutNs());
         nextSequence = fromSequence;
+        mark.advance(fromSequence, LogPosition.UNKNOWN_TIME);
         serving = preferred;
     }
 
@@ -153,6 +159,12 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     public boolean isServed()
     {
         return isSubscribed;
+    }
+
+    /** Whether a member has shown that retention had not deleted the first command of this subscription. */
+    public boolean isAccepted()
+    {
+        return isAccepted;
     }
 
     /**
@@ -264,6 +276,11 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
         return nextSequence;
     }
 
+    public ReadMark mark()
+    {
+        return mark;
+    }
+
     /** Delivers only the commands that pass a filter, which may be null. Call this before all else. */
     public void filter(final SubjectFilter newFilter)
     {
@@ -293,6 +310,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
             watch.onFed(nowNs);
         }
         members.onCommands(memberId);
+        isAccepted = true;
         damagedAt = isWanted ? MemberSet.without(damagedAt, memberId) : damagedAt;
         final boolean isOtherLength = part.firstSequence() == assembledSequence && part.totalLength() != assembledTotal;
         if (filter != null && (memberId != assembledFrom || isOtherLength))
@@ -375,6 +393,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
             cursor.handTo(handler, part.timeNs());
             nextSequence++;
             deliveriesLeft--;
+            mark.advance(nextSequence, part.timeNs());
         }
         return isDelivered(part);
     }
@@ -393,6 +412,11 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
                 cursor.handTo(handler, part.timeNs());
                 nextSequence = next + 1;
                 deliveriesLeft -= 1;
+            }
+            // A member of 1.1.0 sends skips without a time.
+            if (part.timeNs() != LogPosition.UNKNOWN_TIME)
+            {
+                mark.advance(nextSequence, part.timeNs());
             }
         }
         return isDelivered(part);
@@ -415,6 +439,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
             }
             else if (refusal == Refusals.NONE)
             {
+                isAccepted = true;
                 damagedAt = MemberSet.without(damagedAt, memberId);
             }
             if (refusal != Refusals.NONE || next > nextSequence)

@@ -63,12 +63,12 @@ final class BatchRewriter
         return true;
     }
 
-    /** Replaces an entry by one skip. */
-    void skip(final Entry entry, final long firstSequence, final long nextSequence)
+    /** Replaces an entry by one skip, with the time of the last command that it covers. */
+    void skip(final Entry entry, final long firstSequence, final long nextSequence, final long timeNs)
     {
         begin(entry.noBody());
         addSkip(nextSequence - firstSequence);
-        entry.firstSequence(firstSequence).commandCount((int)(nextSequence - firstSequence)).timeNs(0)
+        entry.firstSequence(firstSequence).commandCount((int)(nextSequence - firstSequence)).timeNs(timeNs)
             .body(batch, 0, length);
     }
 

@@ -27,6 +27,8 @@ final class FeedCursor
      */
     private boolean isAtMatch;
     private boolean isAtSkip;
+    /** The time of the last entry that had no match. */
+    private long passedTimeNs;
     private int scannedBytes;
     private long nowNs;
     private long movedNs = Long.MIN_VALUE / 2;
@@ -78,13 +80,14 @@ final class FeedCursor
                 return true;
             }
             scannedBytes += ENTRY_COST + into.length();
+            passedTimeNs = into.timeNs();
             log.moveTo(into.nextSequence());
         }
         final boolean isDue = nowNs - movedNs >= SKIP_INTERVAL_NS || isTruncated() || isDamaged();
         isAtSkip |= !isAtMatch && isDue && log.nextSequence() > nextSequence;
         if (isAtSkip)
         {
-            rewriter.skip(into, nextSequence, log.nextSequence());
+            rewriter.skip(into, nextSequence, log.nextSequence(), passedTimeNs);
         }
         return isAtSkip;
     }

@@ -108,6 +108,7 @@ final class ReplicaStatus
         metrics.set(Metric.LEADER_DECIDED_THROUGH, leaderBallot == Ballot.NONE || role == Role.LEADER ?
             replica.decidedThrough() : view.decidedThroughOf(Ballot.memberId(leaderBallot)));
         caughtUp.check(leaderBallot);
+        member.waiters.onLeader(leaderBallot != Ballot.NONE);
         metrics.set(Metric.MEMBERS, current.get().members());
         metrics.members(membership.addresses());
         metrics.set(Metric.HEARS, heard());

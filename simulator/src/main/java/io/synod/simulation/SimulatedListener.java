@@ -17,6 +17,7 @@ import io.synod.ErrorPolicy;
 import io.synod.ErrorReports;
 import io.synod.Listener;
 import io.synod.ListenerStatus;
+import io.synod.LogPosition;
 import io.synod.OrderedLog;
 import io.synod.Start;
 import io.synod.Subscription;
@@ -162,7 +163,20 @@ final class SimulatedListener implements Listener
     @Override
     public CompletableFuture<Long> lag()
     {
-        return log.endSequence().thenApply(end -> Math.max(0, end - nextSequence()));
+        return log.endSequence().thenApply(end ->
+        {
+            if (failure != null)
+            {
+                throw new SynodException(Reason.CLOSED, "the listener has stopped: " + failure, failure);
+            }
+            return Math.max(0, end - nextSequence());
+        });
+    }
+
+    @Override
+    public LogPosition position()
+    {
+        return subscription.position(log);
     }
 
     @Override

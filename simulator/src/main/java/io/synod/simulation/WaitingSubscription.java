@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
+import io.synod.ReadMark;
 import io.synod.Subscription;
 
 /**
@@ -85,6 +86,12 @@ final class WaitingSubscription implements Subscription
     public long nextSequence()
     {
         return subscription.nextSequence();
+    }
+
+    @Override
+    public void advance(final ReadMark mark)
+    {
+        subscription.advance(mark);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.synod.simulator;
 
 import io.synod.CommandHandler;
 import io.synod.LogTruncatedException;
+import io.synod.ReadMark;
 import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.annotation.Internal;
@@ -82,6 +83,12 @@ public final class LogSubscription implements Subscription
     public long nextSequence()
     {
         return core.nextSequence();
+    }
+
+    @Override
+    public void advance(final ReadMark mark)
+    {
+        core.mark().copyTo(mark);
     }
 
     @Override

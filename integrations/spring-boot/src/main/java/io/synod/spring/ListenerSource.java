@@ -128,7 +128,7 @@ final class ListenerSource
         // Spring can stop and restart a context. A listener without a name then continues where it stopped.
         final boolean continues = lastListener != null && (hasHandled || start.kind() == Start.Kind.NOW);
         final Listener listener = name.isEmpty() ?
-            source.listen(continues ? Start.sequence(lastListener.nextSequence()) : start, codec, policy, handler) :
+            source.listen(continues ? Start.position(lastListener.position()) : start, codec, policy, handler) :
             source.listen(name, start, codec, policy, handler);
         lastListener = listener;
         return new Run(listener::status, listener);

@@ -14,6 +14,7 @@ import org.agrona.concurrent.IdleStrategy;
 
 import io.synod.ErrorReports;
 import io.synod.LogTruncatedException;
+import io.synod.ReadMark;
 import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.client.ClientCore;
@@ -56,6 +57,8 @@ public final class NamedSubscription extends WaitingSubscription
     /** Null until the position is known. */
     private volatile Subscription commands;
     private boolean hasDeliveredNothing;
+    /** Whether a poll has read at the position, which shows that it need not move to the oldest command. */
+    private volatile boolean hasRead;
     private volatile boolean allowsOldest;
     private boolean isReadingFromPeers;
     private long savedNs;
@@ -253,6 +256,10 @@ public final class NamedSubscription extends WaitingSubscription
             // A filter also advances the position without a delivery.
             final long before = commands.nextSequence();
             final int delivered = commands.poll(limit);
+            if (!hasRead)
+            {
+                hasRead = true;
+            }
             hasDeliveredNothing &= delivered == 0 && commands.nextSequence() == before;
             return delivered;
         }
@@ -361,8 +368,7 @@ public final class NamedSubscription extends WaitingSubscription
     @Override
     public boolean isServed()
     {
-        final Subscription open = commands;
-        return open != null && open.isServed();
+        return hasRead && commands.isServed();
     }
 
     @Override
@@ -370,6 +376,15 @@ public final class NamedSubscription extends WaitingSubscription
     {
         final Subscription open = commands;
         return open == null ? fromSequence : open.nextSequence();
+    }
+
+    @Override
+    public void advance(final ReadMark mark)
+    {
+        if (commands != null)
+        {
+            commands.advance(mark);
+        }
     }
 
     @Override

@@ -8,6 +8,7 @@ import org.agrona.concurrent.YieldingIdleStrategy;
 
 import io.synod.CommandHandler;
 import io.synod.LogTruncatedException;
+import io.synod.ReadMark;
 import io.synod.SynodException;
 import io.synod.client.ClientTimes;
 import io.synod.client.Members;
@@ -53,6 +54,9 @@ public final class RemoteSubscription extends CommandSource
     private volatile boolean hasEnded;
     private volatile boolean isWoken;
     private volatile boolean isServed;
+    private volatile boolean isAccepted;
+    /** The position at the last check for an {@link #obstacle}. */
+    private long watchedSequence;
     private long napNs = FIRST_NAP_NS;
     private boolean wasPolledInBackground;
     private long trimCheckNs = System.nanoTime();
@@ -132,11 +136,17 @@ public final class RemoteSubscription extends CommandSource
         }
     }
 
-    /** Why the subscription cannot read, or 0. It needs no leader, only a member that serves it. */
+    /**
+     * Why the subscription cannot read, or 0. Any member can serve what it has, but without a leader, silence does not
+     * mean that there are no new commands.
+     */
     private long obstacle()
     {
         final Members members = core.members();
-        if (members.nextServing(Members.NOBODY, MemberSet.EMPTY) == Members.NOBODY)
+        final boolean isSilent = watchedSequence == core.nextSequence();
+        watchedSequence = core.nextSequence();
+        if (members.nextServing(Members.NOBODY, MemberSet.EMPTY) == Members.NOBODY ||
+            isSilent && !members.hasLeader())
         {
             return members.obstacle();
         }
@@ -173,6 +183,10 @@ public final class RemoteSubscription extends CommandSource
         if (isServed != core.isServed())
         {
             isServed = core.isServed();
+        }
+        if (isAccepted != core.isAccepted())
+        {
+            isAccepted = true;
         }
         final boolean isUnavailable = core.isTruncated() || core.isDamaged() || core.isReplaced();
         if (hasEnded != isUnavailable)
@@ -369,6 +383,12 @@ public final class RemoteSubscription extends CommandSource
     }
 
     @Override
+    public boolean isAccepted()
+    {
+        return isAccepted;
+    }
+
+    @Override
     public long formation()
     {
         return formation;
@@ -410,6 +430,12 @@ public final class RemoteSubscription extends CommandSource
     public long nextSequence()
     {
         return core.nextSequence();
+    }
+
+    @Override
+    public void advance(final ReadMark mark)
+    {
+        core.mark().copyTo(mark);
     }
 
     @Override

@@ -92,6 +92,11 @@ final class CommandRing
             command.wrap(bytes, 0, 0);
         }
 
+        long timeNs()
+        {
+            return timeNs;
+        }
+
         /** Called at the end of a poll. */
         void release()
         {

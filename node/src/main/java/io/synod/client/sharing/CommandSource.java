@@ -24,6 +24,12 @@ public abstract class CommandSource extends WaitingSubscription
     /** Whether the next command is known to be unavailable, so that a poll would throw. */
     public abstract boolean hasEnded();
 
+    /** Whether the first command is known not to be truncated. */
+    public boolean isAccepted()
+    {
+        return true;
+    }
+
     /** Throws if the log no longer exists. */
     public abstract void refuseIfFailed();
 

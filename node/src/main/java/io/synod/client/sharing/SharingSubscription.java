@@ -6,6 +6,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 import io.synod.CommandHandler;
+import io.synod.LogPosition;
+import io.synod.ReadMark;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.handle.Closing;
@@ -35,6 +37,7 @@ final class SharingSubscription extends WaitingSubscription
     private final Consumer<Handle> onClose;
     private final Reader reader;
     private final CommandRing.Copy copy = new CommandRing.Copy();
+    private final ReadMark mark = new ReadMark();
     private volatile SharedSource shared;
     private long polledNs;
     private long regroupNs;
@@ -49,6 +52,7 @@ final class SharingSubscription extends WaitingSubscription
         this.handler = handler;
         this.onClose = onClose;
         reader = new Reader(fromSequence);
+        mark.advance(fromSequence, LogPosition.UNKNOWN_TIME);
         regroupNs = sources.clock.nanoTime();
         polledNs = regroupNs;
         absentUntilNs = regroupNs - SOON_NS;
@@ -91,6 +95,7 @@ final class SharingSubscription extends WaitingSubscription
         finally
         {
             reader.position.setOpaque(current.source.nextSequence());
+            current.source.advance(mark);
         }
     }
 
@@ -132,6 +137,7 @@ final class SharingSubscription extends WaitingSubscription
         {
             copy.handTo(handler, next);
             reader.position.setOpaque(++next);
+            mark.advance(next, copy.timeNs());
             delivered++;
         }
         return delivered;
@@ -221,7 +227,8 @@ final class SharingSubscription extends WaitingSubscription
     @Override
     public boolean isServed()
     {
-        return shared.source.isServed();
+        final CommandSource source = shared.source;
+        return source.isServed() && source.isAccepted() && source.stall().isEmpty();
     }
 
     @Override
@@ -229,6 +236,17 @@ final class SharingSubscription extends WaitingSubscription
     {
         final SharedSource current = shared;
         return current.ring() == null ? current.source.nextSequence() : reader.position.getOpaque();
+    }
+
+    @Override
+    public void advance(final ReadMark other)
+    {
+        mark.copyTo(other);
+        if (use.isMine() && shared.ring() == null)
+        {
+            // In the handler, the source is ahead of the mark.
+            shared.source.advance(other);
+        }
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
 import org.agrona.collections.ArrayUtil;
+import org.agrona.concurrent.NanoClock;
 
 /**
  * Lets the threads of local subscriptions wait until this member decides another slot. This costs the replica thread
@@ -16,8 +17,12 @@ import org.agrona.collections.ArrayUtil;
 public final class DecidedWaiters
 {
     private static final long NOBODY = Long.MAX_VALUE;
+    private static final long HAS_LEADER = Long.MAX_VALUE;
+    /** An election normally takes less time. */
+    private static final long CUT_OFF_NS = 5_000_000_000L;
 
     private final LongSupplier decidedThrough;
+    private final NanoClock clock;
     /** One waiter for each open subscription that has ever waited. The array is copied on every change. */
     private volatile Waiter[] waiters = {};
     /** A waiting thread must be woken when a slot after this one is decided; {@link #NOBODY} if none is waiting. */
@@ -25,6 +30,7 @@ public final class DecidedWaiters
     /** Whether the next thread that stops waiting must wake the others. */
     private final AtomicBoolean isRelayDue = new AtomicBoolean();
     private volatile Throwable fault;
+    private volatile long leaderlessSinceNs;
 
     static final class Waiter
     {
@@ -44,8 +50,10 @@ public final class DecidedWaiters
         }
     }
 
-    public DecidedWaiters(final LongSupplier decidedThrough)
+    public DecidedWaiters(final LongSupplier decidedThrough, final NanoClock clock)
     {
+        this.clock = clock;
+        leaderlessSinceNs = clock.nanoTime();
         this.decidedThrough = decidedThrough;
     }
 
@@ -147,6 +155,22 @@ public final class DecidedWaiters
     {
         fault = cause;
         wakeAll();
+    }
+
+    /** Called by the replica thread with whether it leads, or follows a live leader. */
+    public void onLeader(final boolean hasLeader)
+    {
+        if (hasLeader != (leaderlessSinceNs == HAS_LEADER))
+        {
+            leaderlessSinceNs = hasLeader ? HAS_LEADER : clock.nanoTime();
+        }
+    }
+
+    /** Whether this member has had no leader for a while, so that the others may decide slots without it. */
+    boolean isCutOff()
+    {
+        final long sinceNs = leaderlessSinceNs;
+        return sinceNs != HAS_LEADER && clock.nanoTime() - sinceNs >= CUT_OFF_NS;
     }
 
     /** Null while the node runs. */

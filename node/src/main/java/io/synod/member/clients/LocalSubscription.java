@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.member.clients;
 
+import java.util.Optional;
 import java.util.function.Consumer;
 
 import io.synod.CommandHandler;
+import io.synod.LogPosition;
 import io.synod.LogTruncatedException;
+import io.synod.ReadMark;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.feed.EntryReader;
@@ -43,6 +46,7 @@ public final class LocalSubscription extends WaitingSubscription implements Jour
     private final Consumer<LocalSubscription> onClose;
     private final Entry entry = new Entry();
     private final BatchCursor commands = new BatchCursor();
+    private final ReadMark mark = new ReadMark();
     /** The last decided slot at the time of the last poll. */
     private long seenThrough;
     /** Whether the last poll has delivered all that it could read. */
@@ -68,6 +72,7 @@ public final class LocalSubscription extends WaitingSubscription implements Jour
         this.onClose = onClose;
         cursor = new LogCursor(reader);
         cursor.seek(fromSequence);
+        mark.advance(fromSequence, LogPosition.UNKNOWN_TIME);
     }
 
     @Override
@@ -102,7 +107,7 @@ public final class LocalSubscription extends WaitingSubscription implements Jour
             while (handed < limit && !use.isClosing() && commands.next())
             {
                 handed += deliver(limit - handed);
-                cursor.moveTo(commands.sequence() + 1);
+                passCommand();
             }
         }
         if (handed == 0)
@@ -137,10 +142,16 @@ public final class LocalSubscription extends WaitingSubscription implements Jour
                     commands.handTo(handler, entry.timeNs());
                     handed++;
                 }
-                cursor.moveTo(commands.sequence() + 1);
+                passCommand();
             }
         }
         return handed;
+    }
+
+    private void passCommand()
+    {
+        cursor.moveTo(commands.sequence() + 1);
+        mark.advance(commands.sequence() + 1, entry.timeNs());
     }
 
     /** Delivers the current command, or up to {@code limit} empty ones, and returns their number. */
@@ -209,6 +220,26 @@ public final class LocalSubscription extends WaitingSubscription implements Jour
     public long nextSequence()
     {
         return cursor.nextSequence();
+    }
+
+    @Override
+    public void advance(final ReadMark other)
+    {
+        mark.copyTo(other);
+    }
+
+    @Override
+    public boolean isServed()
+    {
+        return !waiters.isCutOff();
+    }
+
+    @Override
+    public Optional<SynodException> stall()
+    {
+        return isServed() ? Optional.empty() : Optional.of(new SynodException(Reason.NO_LEADER, "this member has no " +
+            "leader that a majority of the members can reach, so it may be missing commands. Start the members that " +
+            "are down; 'synod doctor' lists them"));
     }
 
     @Override

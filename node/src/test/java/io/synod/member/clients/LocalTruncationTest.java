@@ -37,7 +37,7 @@ final class LocalTruncationTest
             next++;
         };
         return new LocalSubscription(
-            log, new DecidedWaiters(() -> decidedThrough), fromSequence, null, handler, closed ->
+            log, new DecidedWaiters(() -> decidedThrough, () -> 0), fromSequence, null, handler, closed ->
         {
             // Nothing to release.
         });

@@ -17,7 +17,7 @@ class LocalWatchTest
     private static final int ALL = 1000;
 
     private long decidedThrough = 3;
-    private final DecidedWaiters waiters = new DecidedWaiters(() -> decidedThrough);
+    private final DecidedWaiters waiters = new DecidedWaiters(() -> decidedThrough, () -> 0);
     private final AtomicInteger signals = new AtomicInteger();
 
     private LocalSubscription subscribe()
