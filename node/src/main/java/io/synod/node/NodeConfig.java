@@ -282,7 +282,7 @@ public record NodeConfig(
                 NodeEnvironment.SYSTEM),
             clusterName,
             idleMode::newStrategy,
-            DivergenceFault::new, setup.get(NodeOptions.NAMED_LOGS),
+            DivergenceFault::new, NamedLogsHosting.isOn(setup),
             new DiskScan.Config(setup.get(NodeOptions.SCAN_RATE), setup.get(NodeOptions.SCAN_INTERVAL)));
     }
 

@@ -77,6 +77,16 @@ public final class BackupClient implements AutoCloseable
         return isConfirmed;
     }
 
+    /** Returns the id that the log got when it was formed or restored, or 0 if no member reports one in time. */
+    public long awaitFormation(final BooleanSupplier isOver)
+    {
+        while (core.members().formation() == 0 && !isOver.getAsBoolean())
+        {
+            idle.idle(work());
+        }
+        return core.members().formation();
+    }
+
     /**
      * Asks a member to keep what a copy needs to end the log at any command from now on. The hold lasts while {@link
      * #pollHold} is called, and until {@link #close}. Members before 0.3.0 would start a copy instead.

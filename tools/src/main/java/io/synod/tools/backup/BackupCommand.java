@@ -95,11 +95,18 @@ public final class BackupCommand extends ClientCommand
      * The destination of a backup.
      *
      * @param folder the directory of timestamped backups, or null without {@code --keep}.
+     * @param series the backups that this one replaces; null without {@code --keep}, or until the cluster is known.
      * @param single the writer for a backup of only the main log.
      * @param pipe   standard output; null if the backup goes to a file.
      */
-    private record Destination(BackupFolder folder, Path target, BackupWriter single, BackupOutput pipe)
+    private record Destination(
+        BackupFolder folder, BackupSeries series, Path target, BackupWriter single, BackupOutput pipe)
     {
+        Destination in(final BackupSeries known)
+        {
+            return new Destination(folder, known, folder.fileOf(Instant.now(), known), single, pipe);
+        }
+
         /** An incomplete backup must neither replace another, nor count as one of those to keep. */
         Path nameIfIncomplete()
         {
@@ -131,7 +138,8 @@ public final class BackupCommand extends ClientCommand
         names = "--keep",
         paramLabel = "N",
         description = "Treats FILE as a directory and writes a timestamped backup into it. Afterwards, deletes all " +
-            "but the N newest backups with this cluster name. Incomplete backups never displace complete ones.")
+            "but the N newest backups of the same cluster and the same selection of logs. Incomplete backups never " +
+            "displace complete ones.")
     private Integer kept;
 
     @Option(
@@ -162,7 +170,6 @@ public final class BackupCommand extends ClientCommand
     {
         final ClientConfig config = config();
         final BackupFolder folder = kept == null ? null : new BackupFolder(file, config.clusterName(), kept);
-        final Path target = folder == null ? file : folder.fileOf(Instant.now());
         checkOptions();
         // If the backup turns out to be a directory, the single-file writer writes nothing. It serves only to lock out
         // other backups to the same target.
@@ -170,18 +177,20 @@ public final class BackupCommand extends ClientCommand
             BackupOutput pipe = isPiped() ?
                 new PipedBackup(new FileOutputStream(FileDescriptor.out), StandardOutput::sync, READER_TIMEOUT_NS) :
                 null;
-            BackupWriter single = isPiped() ? new BackupWriter(nameOf(target), pipe) :
-                folder == null ? BackupWriter.create(target, isReplacing) : folder.create(target))
+            BackupWriter single = isPiped() ? new BackupWriter(nameOf(file), pipe) :
+                folder == null ? BackupWriter.create(file, isReplacing) : folder.create())
         {
-            return backUp(config, new Destination(folder, target, single, pipe), stop);
+            return backUp(config, new Destination(folder, null, file, single, pipe), stop);
         }
         catch (final FileAlreadyExistsException existing)
         {
-            throw new ConfigException(target + " already exists: choose another file, or add --replace");
+            throw new ConfigException(folder == null ? file + " already exists: choose another file, or add --replace" :
+                existing.getFile() + " already exists: take at most one backup per second");
         }
         catch (final IOException notWritten)
         {
-            return printError(nameOf(target) + " was not written: " + Mistakes.describe(notWritten));
+            return printError(
+                (folder == null ? nameOf(file) : "the backup") + " was not written: " + Mistakes.describe(notWritten));
         }
     }
 
@@ -213,11 +222,12 @@ public final class BackupCommand extends ClientCommand
         try (ClusterBackup backup = new ClusterBackup(current,
             new ClusterBackup.Settings(isSet, names, memberId, rate, timeoutNs), this::printError, stop::isRequested))
         {
+            final Destination named = to.folder == null ? to : to.in(backup.series());
             if (isSet)
             {
-                return isPiped() ? writeStream(backup, to) : writeDirectory(backup, to);
+                return isPiped() ? writeStream(backup, named) : writeDirectory(backup, named);
             }
-            return writeFile(backup, to);
+            return writeFile(backup, named);
         }
     }
 
@@ -229,7 +239,7 @@ public final class BackupCommand extends ClientCommand
             to.single.rename(backup.mayBeStale() ? ifIncomplete : to.target);
             return to.single;
         });
-        return report(backup, set, BackupMessages.describe(backup.mainSummary()), to.folder,
+        return report(backup, set, BackupMessages.describe(backup.mainSummary()), to,
             set.isComplete() ? to.target : ifIncomplete);
     }
 
@@ -238,7 +248,7 @@ public final class BackupCommand extends ClientCommand
         final StreamedSet stream = new StreamedSet(nameOf(to.target), to.pipe);
         final BackupSet set = backup.copyTo(stream);
         stream.finish(set);
-        return report(backup, set, set.describe(backup.length()), null, to.target);
+        return report(backup, set, set.describe(backup.length()), to, to.target);
     }
 
     private int writeDirectory(final ClusterBackup backup, final Destination to)
@@ -250,12 +260,12 @@ public final class BackupCommand extends ClientCommand
             final BackupSet set = backup.copyTo(directory);
             final Path written = set.isComplete() ? to.target : to.nameIfIncomplete();
             directory.finish(set, written, isReplacing);
-            return report(backup, set, set.describe(backup.length()), to.folder, written);
+            return report(backup, set, set.describe(backup.length()), to, written);
         }
     }
 
     private int report(
-        final ClusterBackup backup, final BackupSet set, final String contents, final BackupFolder folder,
+        final ClusterBackup backup, final BackupSet set, final String contents, final Destination to,
         final Path written)
     {
         (isPiped() ? commandLine().getErr() : out()).println(nameOf(written) + ": " + contents);
@@ -263,12 +273,12 @@ public final class BackupCommand extends ClientCommand
         if (set.isComplete())
         {
             backup.confirm();
-            return folder == null ? Exit.OK : removeOld(folder, written);
+            return to.folder == null ? Exit.OK : removeOld(backup, to, written);
         }
         set.problems().stream().filter(line -> !set.warnings().contains(line)).forEach(this::printError);
-        if (folder != null)
+        if (to.folder != null)
         {
-            removeOld(folder, written);
+            removeOld(backup, to, written);
         }
         return printError(nameOf(written) + " is incomplete: run 'synod doctor' to find the cause, and take another " +
             "backup", Exit.INCOMPLETE);
@@ -328,11 +338,22 @@ public final class BackupCommand extends ClientCommand
             memberId == null || answer.address().memberId() == memberId || !current.members().contains(memberId));
     }
 
-    private int removeOld(final BackupFolder folder, final Path newest)
+    private int removeOld(final ClusterBackup backup, final Destination to, final Path newest)
     {
+        if (to.series.formation() == 0 || !backup.series().equals(to.series))
+        {
+            return printError("older backups were not deleted, because the members have not confirmed that they " +
+                "belong to the same cluster as before the backup: run 'synod doctor', and take another backup");
+        }
         try
         {
-            folder.removeOld(newest);
+            to.folder.removeOld(newest, to.series);
+            final int others = to.folder.countOthers(to.series);
+            if (others > 0)
+            {
+                out().println("Backups that may be of another cluster or of other logs, which this command never " +
+                    "deletes: " + others);
+            }
             return Exit.OK;
         }
         catch (final IOException notRemoved)

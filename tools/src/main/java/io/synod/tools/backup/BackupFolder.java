@@ -17,8 +17,9 @@ import java.util.stream.Stream;
 import io.synod.backup.BackupWriter;
 
 /**
- * A directory with the {@code kept} newest backups of a cluster. Each file name has the cluster's name and the time, as
- * in {@code synod-2026-01-31T09-30-00Z.synod}. Other files in the directory are left alone.
+ * A directory with the {@code kept} newest backups of each {@link BackupSeries}. A file name has the cluster's name,
+ * the time and the series, as in {@code synod-2026-01-31T09-30-00Z-5c1e07a9d2b43f68-all.synod}. Other files in the
+ * directory are left alone.
  */
 record BackupFolder(Path directory, String clusterName, int kept)
 {
@@ -40,18 +41,19 @@ record BackupFolder(Path directory, String clusterName, int kept)
         return URLEncoder.encode(clusterName, StandardCharsets.UTF_8) + "-";
     }
 
-    Path fileOf(final Instant time)
+    Path fileOf(final Instant time, final BackupSeries series)
     {
-        return directory.resolve(prefix() + TIME.format(time) + SUFFIX);
+        return directory.resolve(prefix() + TIME.format(time) + "-" + series.tag() + SUFFIX);
     }
 
     /**
      * Starts a single-file backup. Its temporary file always has the same name, so that it overwrites any file that a
-     * killed backup has left.
+     * killed backup has left. The caller must rename it once the series is known.
      */
-    BackupWriter create(final Path file) throws IOException
+    BackupWriter create() throws IOException
     {
-        return BackupWriter.create(file, directory.resolve(prefix() + "backup.new"), false);
+        return BackupWriter.create(
+            directory.resolve(prefix() + "backup"), directory.resolve(prefix() + "backup.new"), false);
     }
 
     /** The directory in which a backup set is written until it is complete. */
@@ -61,27 +63,37 @@ record BackupFolder(Path directory, String clusterName, int kept)
     }
 
     /**
-     * Deletes this cluster's old backups. A complete backup is deleted if {@code kept} complete ones are newer, and an
+     * Deletes the old backups of a series. A complete backup is deleted if {@code kept} complete ones are newer, and an
      * incomplete backup if {@code kept} of either kind are newer. The backup {@code newest} is always retained, even if
      * the clock was set back and its name makes it look old.
      */
-    void removeOld(final Path newest) throws IOException
+    void removeOld(final Path newest, final BackupSeries series) throws IOException
     {
-        final Pattern name = Pattern.compile(
-            Pattern.quote(prefix()) + ANY_TIME + Pattern.quote(SUFFIX) + "(" + Pattern.quote(INCOMPLETE) + ")?");
-        final List<Path> all;
-        try (Stream<Path> files = Files.list(directory))
-        {
-            all = Stream.concat(Stream.of(newest),
-                files.filter(file -> name.matcher(file.getFileName().toString()).matches())
-                    .filter(file -> !file.getFileName().equals(newest.getFileName())).sorted(Comparator.reverseOrder()))
-                .toList();
-        }
+        final List<Path> all = Stream.concat(Stream.of(newest), list(Pattern.quote("-" + series.tag())).stream()
+            .filter(file -> !file.getFileName().equals(newest.getFileName()))).toList();
         final List<Path> old = Stream.concat(all.stream().filter(BackupFolder::isComplete).skip(kept),
             all.stream().skip(kept).filter(file -> !isComplete(file))).toList();
         for (final Path file : old)
         {
             BackupSet.deleteAny(file);
+        }
+    }
+
+    /** Counts the backups with this cluster name that belong to another series, or whose name has no series. */
+    int countOthers(final BackupSeries series) throws IOException
+    {
+        return list("(-[0-9a-z]+-[0-9a-z]+)?").size() - list(Pattern.quote("-" + series.tag())).size();
+    }
+
+    /** Lists the backups whose name continues after the time as the expression says, newest first. */
+    private List<Path> list(final String afterTime) throws IOException
+    {
+        final Pattern name = Pattern.compile(Pattern.quote(prefix()) + ANY_TIME + afterTime + Pattern.quote(SUFFIX) +
+            "(" + Pattern.quote(INCOMPLETE) + ")?");
+        try (Stream<Path> files = Files.list(directory))
+        {
+            return files.filter(file -> name.matcher(file.getFileName().toString()).matches())
+                .sorted(Comparator.reverseOrder()).toList();
         }
     }
 

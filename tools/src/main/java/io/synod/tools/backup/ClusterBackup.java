@@ -109,6 +109,16 @@ final class ClusterBackup implements AutoCloseable
         return settings.hasNamedLogs || mayBeStale ? connection.provisional() : connection;
     }
 
+    /** Asks the members which cluster they belong to now, and returns the series that this backup is part of. */
+    BackupSeries series()
+    {
+        try (BackupClient connection = main.copiers().get())
+        {
+            return BackupSeries.of(
+                connection.awaitFormation(survey.timeout()), settings.hasNamedLogs, settings.names);
+        }
+    }
+
     /**
      * Copies the logs, and returns their manifest.
      *
