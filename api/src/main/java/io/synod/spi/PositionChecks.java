@@ -2,12 +2,14 @@
 package io.synod.spi;
 
 import java.time.Duration;
+import java.time.Instant;
 
 import io.synod.CommandHandler;
 import io.synod.FromPosition;
 import io.synod.LogPosition;
 import io.synod.OrderedLog;
 import io.synod.PositionException;
+import io.synod.Start;
 import io.synod.Subscription;
 
 /** Validates a stored {@link LogPosition} as a subscription from it would, for readers that do not subscribe yet. */
@@ -18,6 +20,16 @@ public final class PositionChecks
 
     private PositionChecks()
     {
+    }
+
+    /** For readers that store their start as a sequence. A time in the future has no sequence yet. */
+    public static void refuseFutureTime(final Start start)
+    {
+        if (start.kind() == Start.Kind.TIME && start.time().isAfter(Instant.now()))
+        {
+            throw new IllegalArgumentException(start + " lies in the future, so earlier records would be read too: " +
+                "start the reader after that time, or use Start.now()");
+        }
     }
 
     /**

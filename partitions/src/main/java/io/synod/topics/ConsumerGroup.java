@@ -77,10 +77,10 @@ public final class ConsumerGroup
      * Sets the offsets of all partitions, and creates the group if it is new. Also clears the partitions' failures and
      * error counts.
      *
-     * @param start the next record to deliver in each partition. A time in the future means {@link Start#now}.
+     * @param start the next record to deliver in each partition.
      * @throws InterruptedException if this thread is interrupted.
      * @throws SynodException with {@link Reason#REJECTED} if the group has consumers.
-     * @throws IllegalArgumentException if a sequence lies beyond the end of a partition.
+     * @throws IllegalArgumentException if a sequence lies beyond the end of a partition, or a time in the future.
      */
     public void reset(final Start start) throws InterruptedException
     {

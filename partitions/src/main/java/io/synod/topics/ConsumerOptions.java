@@ -26,7 +26,7 @@ public final class ConsumerOptions
 
     private final String group;
     private String name = "pid-" + ProcessHandle.current().pid();
-    private Start start = Start.oldest();
+    private Start start;
     private Duration lease = Duration.ofSeconds(10);
     private Duration maxPollInterval = Duration.ofMinutes(5);
     private Duration commitInterval = Duration.ofSeconds(1);
@@ -41,6 +41,7 @@ public final class ConsumerOptions
     private ConsumerOptions(final String group)
     {
         this.group = group;
+        start = group == null ? Start.beginning() : Start.oldest();
     }
 
     /**
@@ -76,9 +77,10 @@ public final class ConsumerOptions
     }
 
     /**
-     * Sets where a new group starts in each partition. An existing group resumes at its offsets. The default is
-     * {@link Start#oldest}. A time in the future is the same as {@link Start#now}. Partitions that are added later
-     * always start at their first record.
+     * Sets where a new group, or a consumer without a group, starts in each partition. An existing group resumes at its
+     * offsets. The default is {@link Start#oldest} for a group, as in Kafka. Without a group it is {@link
+     * Start#beginning}, which fails if retention has deleted a record. A consumer refuses to start at a time in the
+     * future. Partitions that are added later always start at their first record.
      */
     public ConsumerOptions withStart(final Start newStart)
     {

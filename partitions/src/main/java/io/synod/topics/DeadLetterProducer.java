@@ -24,7 +24,7 @@ import io.synod.support.Causes;
  * One producer for all letters of a reader would not do: after a crash, other records may fail than before, and the log
  * would take their letters for duplicates.
  */
-record DeadLetterProducer(OrderedLog log, DeadLetter letter)
+record DeadLetterProducer(OrderedLog log, DeadLetter letter, ProducerOptions options)
 {
     private static final ProducerOptions FORGETTING = ProducerOptions.defaults().withExpiry(Duration.ofMillis(1));
 
@@ -37,7 +37,7 @@ record DeadLetterProducer(OrderedLog log, DeadLetter letter)
             return log.appendAsync(command);
         }
         final CompletableFuture<LogProducer> opened =
-            CompletableFuture.completedFuture(name()).thenCompose(log::openProducer);
+            CompletableFuture.completedFuture(name()).thenCompose(name -> log.openProducer(name, options));
         return opened.handle((producer, ex) -> ex)
             .thenCompose(ex -> ex == null ? append(opened.join(), command) : appendPlainly(command, ex));
     }
@@ -73,12 +73,19 @@ record DeadLetterProducer(OrderedLog log, DeadLetter letter)
             new SynodException(Reason.UNKNOWN_OUTCOME, "another reader sends the same dead letter", failure) : failure;
     }
 
-    /** Falls back to an ordinary append if no producer is to be had, because a repetition is better than a stop. */
+    /**
+     * Falls back to an ordinary append if waiting cannot yield a producer. If the name belongs to the credentials of
+     * the previous reader, this one cannot learn whether the letter was stored, and must not lose it.
+     */
     private CompletableFuture<Long> appendPlainly(final byte[] command, final Throwable failure)
     {
         final Reason reason = Causes.reasonOf(failure);
-        if (reason != Reason.LIMIT_REACHED && reason != Reason.SESSION_LIMIT && reason != Reason.CONNECTION_LIMIT &&
-            reason != Reason.NOT_PERMITTED && reason != Reason.UNSUPPORTED &&
+        if (reason == Reason.LIMIT_REACHED)
+        {
+            return CompletableFuture.failedFuture(new SynodException(Reason.BACK_PRESSURED, "the log '" +
+                log.logName() + "' has no free producer name until other readers commit their positions", failure));
+        }
+        if (reason != Reason.NOT_PERMITTED && reason != Reason.UNSUPPORTED &&
             !(Causes.unwrapAll(failure) instanceof UnsupportedOperationException))
         {
             return CompletableFuture.failedFuture(failure);

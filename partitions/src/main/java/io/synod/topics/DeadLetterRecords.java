@@ -13,6 +13,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.DeadLetter;
 import io.synod.OrderedLog;
+import io.synod.ProducerOptions;
 import io.synod.failure.Reason;
 import io.synod.support.Causes;
 import io.synod.topics.format.RecordFormat;
@@ -51,8 +52,10 @@ final class DeadLetterRecords
             return CompletableFuture.failedFuture(compacted(topic));
         }
         final RecordFormat original = originalOf(letter);
+        // Only the partition that has a letter recognizes its repetition, so added partitions get no letters.
+        final int partitions = topic.initialPartitions();
         final int partition = original.key() != null ?
-            topic.partitionOf(original.key()) : letter.partition().orElse(0) % topic.partitions();
+            Murmur2.partitionOf(original.key(), partitions) : letter.partition().orElse(0) % partitions;
         return append(topic.partitionLog(partition), original, letter, Detail.ALL)
             .thenApply(sequence -> new RecordId(partition, sequence));
     }
@@ -73,10 +76,12 @@ final class DeadLetterRecords
         }
         final byte[] command =
             new RecordFormat(original.key(), headers, original.timestampMs(), original.value()).encode();
-        // A producer's append has some overhead, so a record of the highest length needs an ordinary one.
-        return new DeadLetterProducer(log, letter).append(command).exceptionallyCompose(thrown ->
-            Causes.reasonOf(thrown) != Reason.TOO_LONG ? CompletableFuture.failedFuture(thrown) :
-            detail == Detail.NONE ? log.appendAsync(command) :
+        // A producer's append has some overhead, which must not count against a record of the highest length.
+        final ProducerOptions options =
+            detail == Detail.NONE ? ProducerOptions.defaults().withLongAppends() : ProducerOptions.defaults();
+        return new DeadLetterProducer(log, letter, options).append(command).exceptionallyCompose(thrown ->
+            Causes.reasonOf(thrown) != Reason.TOO_LONG || detail == Detail.NONE ?
+            CompletableFuture.failedFuture(thrown) :
             append(log, original, letter, Detail.values()[detail.ordinal() + 1]));
     }
 

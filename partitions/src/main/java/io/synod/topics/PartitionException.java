@@ -62,7 +62,8 @@ public final class PartitionException extends SynodException
     {
         return new PartitionException(Reason.TRUNCATED, "retention has deleted records " + cause.wantedSequence() +
             " to " + (cause.firstSequence() - 1) + " of partition " + partition + " of " + topic +
-            " before they were consumed." + toContinue(partition, cause.firstSequence()),
+            " before they were consumed." + toContinue(partition, cause.firstSequence()) +
+            (cause.wantedSequence() == 1 ? ". A new consumer can use withStart(Start.oldest())" : ""),
             new RecordId(partition, cause.wantedSequence()), cause.firstSequence(), cause);
     }
 

@@ -29,6 +29,7 @@ import io.synod.SynodException;
 import io.synod.annotation.Internal;
 import io.synod.failure.Reason;
 import io.synod.messaging.AtomicAppender;
+import io.synod.spi.PositionChecks;
 import io.synod.store.Store;
 import io.synod.topics.compaction.CompactedSearch;
 import io.synod.topics.compaction.Compaction;
@@ -360,6 +361,7 @@ public final class Topic implements DeadLetter.Target
             return IntStream.of(selected).mapToObj(partition -> new GroupOffset(
                 partitionLog(partition).logId(), start.sequence(), LogPosition.UNKNOWN_TIME, true)).toList();
         }
+        PositionChecks.refuseFutureTime(start);
         final List<CompletableFuture<PartitionEnd>> ends = IntStream.of(selected).mapToObj(this::endOf).toList();
         final List<GroupOffset> offsets = new ArrayList<>();
         for (int index = 0; index < selected.length; index++)

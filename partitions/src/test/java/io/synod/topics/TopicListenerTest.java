@@ -235,6 +235,45 @@ class TopicListenerTest
     }
 
     @Test
+    void aDeadLetterIsRecognizedAfterItsTopicHasGrownAndAtTheHighestLength() throws Exception
+    {
+        final Topic topic = create("growing", 1);
+        final Topic failed = create("growing-failed", 1);
+        final String key = IntStream.range(0, 100).mapToObj(Integer::toString)
+            .filter(each -> Murmur2.partitionOf(each.getBytes(StandardCharsets.UTF_8), 2) == 1).findAny().orElseThrow();
+        final Producer<String> producer = topic.producer(Codec.utf8());
+        producer.send(key, "x".repeat((1 << 20) - producer.encode(key, "", Map.of()).command().length)).get();
+        final CompletableFuture<DeadLetter> letter = new CompletableFuture<>();
+        final DeadLetter.Target crashing = each -> failed.sendDeadLetter(each).thenRun(() ->
+        {
+            letter.complete(each);
+            throw failure;
+        });
+        try (TopicListener listener =
+            topic.listen(GROUP.withErrorPolicy(ErrorPolicy.deadLetter(crashing)), NUMBERS, record -> {}))
+        {
+            assertThrows(ExecutionException.class, listener.completion()::get);
+        }
+        topics.increasePartitions("growing-failed", 2).get();
+
+        assertEquals(new RecordId(0, 1), topics.open("growing-failed").get().sendDeadLetter(letter.getNow(null)).get());
+    }
+
+    @Test
+    void aStartInTheFutureIsRefused() throws Exception
+    {
+        final Topic topic = create("future", 1);
+        final Start later = Start.time(Instant.now().plus(LEASE));
+        for (final ConsumerOptions options : List.of(GROUP, ConsumerOptions.noGroup()))
+        {
+            assertThrows(IllegalArgumentException.class,
+                () -> topic.consumer(options.withStart(later), Codec.utf8(), this::handle));
+        }
+        assertThrows(IllegalArgumentException.class, () -> topic.group("g").reset(later));
+        assertTrue(topic.group("g").status().isEmpty());
+    }
+
+    @Test
     void aRecordNearTheSizeLimitGetsOnlyTheHeadersThatFit() throws Exception
     {
         final Topic topic = create("large", 1);
@@ -475,6 +514,19 @@ class TopicListenerTest
         });
         final long end = topic.partitionLog(0).endSequence().get();
         assertTrue(logOf(() -> firstRecordOf(topic)).contains("starts without commands 1 to "));
+        for (final ConsumerOptions all :
+            List.of(ConsumerOptions.noGroup(), ConsumerOptions.group("all").withStart(Start.beginning())))
+        {
+            try (TopicConsumer consumer = topic.consumer(all, Codec.utf8(), this::handle))
+            {
+                assertEquals(
+                    Reason.TRUNCATED, assertThrows(PartitionException.class, () -> consumer.poll(1, LEASE)).reason());
+            }
+        }
+        try (TopicConsumer consumer = topic.consumer(ConsumerOptions.group("new"), Codec.utf8(), record -> {}))
+        {
+            assertEquals(1, consumer.poll(1, LEASE));
+        }
 
         final List<Long> sequences = new CopyOnWriteArrayList<>();
         try (TopicListener listener = topic.listen(
@@ -555,7 +607,8 @@ class TopicListenerTest
     private static TopicRecord<String> firstRecordOf(final Topic topic) throws InterruptedException
     {
         final List<TopicRecord<String>> records = new ArrayList<>();
-        try (TopicConsumer consumer = topic.consumer(ConsumerOptions.noGroup(), Codec.utf8(), records::add))
+        try (TopicConsumer consumer =
+            topic.consumer(ConsumerOptions.noGroup().withStart(Start.oldest()), Codec.utf8(), records::add))
         {
             assertEquals(1, consumer.poll(1, LEASE));
         }

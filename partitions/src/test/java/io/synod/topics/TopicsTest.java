@@ -445,7 +445,7 @@ class TopicsTest
         {
             assertTrue(System.nanoTime() - startNs < LEASE.toNanos(), "nothing is truncated");
             topic.producer(Codec.utf8()).send(null, "x".repeat(1 << 16)).get();
-            consume(topic, ConsumerOptions.noGroup(), 1);
+            consume(topic, ConsumerOptions.noGroup().withStart(Start.oldest()), 1);
         }
         while (seen.get(0).sequence() == 1);
 

@@ -211,7 +211,7 @@ final class BackupCommandsTest
         assertHolds(Processes.synod("backup", "--members", addresses, file()), 2, "already exists: choose another " +
             "file, or");
         assertHolds(Processes.synod("backup", "--members", addresses, "--replace", file()), 0, "commands 1 to 3,000");
-        assertNewestAreKept();
+        assertUnknownBackupsAreKept();
 
         assertHolds(restore("new", 3), 2, "memberId=3 must be one of");
         assertHolds(restore("old", 0), 2, "must be empty, but contains ");
@@ -320,14 +320,14 @@ final class BackupCommandsTest
         assertHolds(Processes.synod("restore", "--check", out.toString()), 1, "the file is truncated");
     }
 
-    private void assertNewestAreKept() throws IOException
+    private void assertUnknownBackupsAreKept() throws IOException
     {
         final Path kept = Files.createDirectory(directory.resolve("kept"));
         final Path old = Files.createFile(kept.resolve("synod-2026-01-31T09-30-00Z.synod"));
         assertHolds(Processes.synod("backup", "--members", addresses, "--keep", "1", kept.toString()), 0,
             "commands 1 to 3,000");
-        assertFalse(Files.exists(old));
-        assertEquals(1, kept.toFile().list().length);
+        assertTrue(Files.exists(old), "its name does not show which cluster it is from");
+        assertEquals(2, kept.toFile().list().length);
         assertHolds(Processes.synod("backup", "--members", addresses, "--keep", "1", file()), 2, "must be a directory");
         assertHolds(Processes.synod("backup", "--members", addresses, "--keep", "0", kept.toString()), 2, "--keep=0");
     }

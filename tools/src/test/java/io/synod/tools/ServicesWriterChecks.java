@@ -18,6 +18,7 @@ import io.synod.Codec;
 import io.synod.Consistency;
 import io.synod.NamedLogs;
 import io.synod.OrderedLog;
+import io.synod.Start;
 import io.synod.services.Command;
 import io.synod.services.Emits;
 import io.synod.services.EventStream;
@@ -164,7 +165,8 @@ final class ServicesWriterChecks
     {
         final List<Object> read = new ArrayList<>();
         try (TopicConsumer consumer =
-            topic.consumer(ConsumerOptions.noGroup(), Codec.utf8(), record -> read.add(contents.apply(record))))
+            topic.consumer(ConsumerOptions.noGroup().withStart(Start.oldest()), Codec.utf8(),
+                record -> read.add(contents.apply(record))))
         {
             while (consumer.assignment(0).orElseThrow().nextSequence() <= last)
             {

@@ -112,7 +112,7 @@ class LargeRecordsTest
     private static List<String> consumeNatively(final Topic topic, final int count) throws Exception
     {
         final List<String> read = new ArrayList<>();
-        try (TopicConsumer consumer = topic.consumer(ConsumerOptions.noGroup(), Codec.bytes(),
+        try (TopicConsumer consumer = topic.consumer(ConsumerOptions.noGroup().withStart(Start.oldest()), Codec.bytes(),
             record -> read.add(summary(record.sequence() - 1, new String(record.value(), UTF_8)))))
         {
             KafkaCluster.await(count + " records", () ->

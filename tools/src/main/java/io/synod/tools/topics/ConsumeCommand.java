@@ -151,7 +151,7 @@ final class ConsumeCommand extends TopicCommand.OneTopic
         ConsumerOptions options = group == null ? ConsumerOptions.noGroup() : ConsumerOptions.group(group);
         options = consumerName == null ? options : options.withName(consumerName);
         options = leaseNs == null ? options : options.withLease(Duration.ofNanos(leaseNs));
-        return since == null ? options : options.withStart(Start.time(since));
+        return options.withStart(since == null ? Start.oldest() : Start.time(since));
     }
 
     /** Prints and flushes a record, because its offset may be committed as soon as this method returns. */

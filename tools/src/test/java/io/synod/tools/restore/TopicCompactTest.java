@@ -73,7 +73,8 @@ final class TopicCompactTest
 
     private static List<String> contents(final String topic, final int count) throws Exception
     {
-        return TopicFixture.read(member.topics.open(topic).get(), ConsumerOptions.noGroup(), count).stream()
+        return TopicFixture.read(member.topics.open(topic).get(),
+            ConsumerOptions.noGroup().withStart(Start.oldest()), count).stream()
             .map(record -> record.partition() + ":" + record.sequence() + " " + record.key() + "=" + record.value() +
                 " " + record.logPosition().timeNs()).sorted().toList();
     }

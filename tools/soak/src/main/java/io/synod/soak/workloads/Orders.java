@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.synod.Codec;
+import io.synod.Start;
 import io.synod.node.SynodClient;
 import io.synod.topics.Assignment;
 import io.synod.topics.AssignmentListener;
@@ -142,7 +143,8 @@ public final class Orders implements Workload
         final Topic topic = open(client, name);
         final long[] ends = IntStream.range(0, topic.partitions())
             .mapToLong(partition -> MainLog.endOf(topic.partitionLog(partition))).toArray();
-        try (TopicConsumer all = topic.consumer(ConsumerOptions.noGroup(), Codec.utf8(), handler))
+        try (TopicConsumer all =
+            topic.consumer(ConsumerOptions.noGroup().withStart(Start.oldest()), Codec.utf8(), handler))
         {
             Application.pollUntil(() -> ends.length == all.assignments().stream()
                 .filter(each -> each.partition() < ends.length && each.nextSequence() >= ends[each.partition()])
