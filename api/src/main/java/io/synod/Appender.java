@@ -207,11 +207,21 @@ public interface Appender extends AutoCloseable
     int leaderMemberId();
 
     /**
-     * Closes the session and releases all resources. The outcome of unacknowledged requests remains unknown.
+     * Waits for the unacknowledged commands, within the limits of {@link OrderedLog#close}. Then closes the session and
+     * releases all resources.
      * <p>
      * Any thread may call this method; it waits for a running {@link #poll} to return. If a handler calls it, the
      * appender closes at the end of that poll.
+     *
+     * @throws SynodException with their number, if commands are still unacknowledged or have failed since the last
+     *     poll. The appender is closed nevertheless.
      */
     @Override
     void close();
+
+    /** Closes the appender without waiting for unacknowledged commands, whose outcome remains unknown. */
+    default void abort()
+    {
+        close();
+    }
 }

@@ -86,9 +86,18 @@ public interface LogProducer extends AutoCloseable
     CompletableFuture<Long> appendAllAsync(long firstNumber, List<byte[]> commands);
 
     /**
-     * Releases the producer's connection, without waiting. Unacknowledged appends fail, and may or may not be in the
-     * log. The log keeps the name's last number until the name expires.
+     * Waits for the queued appends as {@link OrderedLog#close} does, and releases the producer's connection. The log
+     * keeps the name's last number until the name expires.
+     *
+     * @throws SynodException with the number of appends that were not stored, unless the application learns of that
+     *     from their futures. The producer is closed nevertheless.
      */
     @Override
     void close();
+
+    /** Closes the producer without waiting. Unacknowledged appends fail, and may or may not be in the log. */
+    default void abort()
+    {
+        close();
+    }
 }

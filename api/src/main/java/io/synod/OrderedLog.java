@@ -325,6 +325,10 @@ public interface OrderedLog extends AutoCloseable
      * <b>Timeouts.</b> The future has no timeout, and also waits while there is no leader.
      * {@link CompletableFuture#orTimeout} stops the wait but does not cancel the command, which may still be appended.
      * <p>
+     * <b>Order.</b> If a command fails, and its future has neither been read nor got a callback, the later commands of
+     * the same thread fail too, until the application has read one of these futures. So it is safe to wait only for the
+     * last command.
+     * <p>
      * <b>Callbacks</b> run on dedicated daemon threads, so they may block, throw, append, wait for other futures, and
      * close the log. They start in command order, one at a time. But if one has not returned after 100 ms, even because
      * of a garbage collection, later callbacks overtake it, on up to 64 threads. Use a listener if the order matters.
@@ -661,8 +665,14 @@ public interface OrderedLog extends AutoCloseable
     }
 
     /**
-     * Closes this log with all its appenders and subscriptions. Waits for running handlers to return, and at most a few
-     * seconds for the callbacks of {@link #append}.
+     * Stores the queued commands, and closes this log with all its appenders and subscriptions. Also waits for running
+     * handlers to return, and at most a few seconds for the callbacks of {@link #append}.
+     * <p>
+     * The wait for commands ignores interrupts. It ends after 5 seconds without an acknowledgement, or 30 seconds in
+     * all, and the remaining futures then fail. It omits commands whose futures have timed out or were cancelled.
+     *
+     * @throws SynodException with the number of commands that were not stored, unless a thread waits for their futures,
+     *     or a callback such as {@code whenComplete} gets their failures. The log is closed nevertheless.
      */
     @Override
     void close();

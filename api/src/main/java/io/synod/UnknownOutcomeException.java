@@ -10,6 +10,9 @@ import io.synod.failure.SynodFailure;
  * Signals that the outcome of a command is unknown, because its session or appender was closed before it was
  * acknowledged. The command is in the log either once or not at all, and that does not change later. Sending it again
  * may apply it twice, so retry only an idempotent command, or first check whether it took effect.
+ * <p>
+ * The later commands that fail because of such a gap have this exception too. With the reason {@link Reason#AFTER_GAP},
+ * the command was not sent.
  */
 public class UnknownOutcomeException extends RuntimeException implements SynodFailure
 {

@@ -23,6 +23,8 @@ public enum Reason
     UNKNOWN_OUTCOME,
     /** The command was applied, but its result is not available. */
     RESULT_LOST,
+    /** The command was not sent, because an earlier command has failed, and the caller had not seen that yet. */
+    AFTER_GAP,
 
     /** An option, a JVM flag or the version of a library is invalid. */
     INVALID_CONFIG,
@@ -99,7 +101,7 @@ public enum Reason
         return switch (this)
         {
             case UNREACHABLE, NO_LEADER, DISK_FULL, BACK_PRESSURED, SESSION_LIMIT, CONNECTION_LIMIT, TIMED_OUT,
-                UNKNOWN_OUTCOME, RESULT_LOST -> true;
+                UNKNOWN_OUTCOME, RESULT_LOST, AFTER_GAP -> true;
             default -> false;
         };
     }

@@ -4,6 +4,8 @@ package io.synod.handle;
 import org.agrona.CloseHelper;
 import org.agrona.LangUtil;
 
+import io.synod.SynodException;
+
 /** Closes several resources, even if some of them fail. */
 public final class Closing
 {
@@ -13,7 +15,7 @@ public final class Closing
 
     /**
      * Closes all non-null parts in order, even if some throw. Unlike CloseHelper, it also catches {@link Error}s. It
-     * then rethrows the first failure.
+     * then rethrows the first failure, to which it adds any later reports of Synod.
      */
     public static void closeAll(final AutoCloseable... parts)
     {
@@ -29,6 +31,10 @@ public final class Closing
                 if (first == null)
                 {
                     first = ex;
+                }
+                else if (ex instanceof SynodException && !ex.equals(first))
+                {
+                    first.addSuppressed(ex);
                 }
             }
         }

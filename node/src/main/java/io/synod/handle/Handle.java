@@ -10,6 +10,18 @@ public interface Handle extends AutoCloseable
      */
     boolean isHandling();
 
+    /** Starts the time for which {@link #close} waits for commands, so that the waits of many handles overlap. */
+    default void beginFlush()
+    {
+        // Most handles have no commands.
+    }
+
+    /** Makes {@link #close} neither wait for commands nor report them. */
+    default void abandonCommands()
+    {
+        // Most handles have no commands.
+    }
+
     /** Starts the work that {@link #close} would wait for, so that the waits of many handles overlap. */
     default void prepareClose()
     {

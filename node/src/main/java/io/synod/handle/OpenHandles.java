@@ -42,12 +42,21 @@ public final class OpenHandles
         return all.stream().anyMatch(Handle::isHandling);
     }
 
+    public void beginFlush()
+    {
+        all.forEach(Handle::beginFlush);
+    }
+
+    public void abandonCommands()
+    {
+        all.forEach(Handle::abandonCommands);
+    }
+
     /** Closes all handles, and waits for those that another thread is already closing. */
     public void closeAll()
     {
         all.forEach(Handle::prepareClose);
-        CloseHelper.closeAll(all);
-        awaitReleased();
+        Closing.closeAll(() -> CloseHelper.closeAll(all), this::awaitReleased);
     }
 
     /**

@@ -4,7 +4,7 @@
  * within a handler.
  *
  * <pre>
- *   OpenHandles ---&gt; Handle ---&gt; UseLock
+ *   OpenHandles ---&gt; Handle ---&gt; UseLock, CloseWait
  * </pre>
  *
  * May import: io.synod, failure, support.

@@ -26,7 +26,7 @@ import io.synod.support.Daemon;
  */
 public final class AtExit
 {
-    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long EXIT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long INTERVAL_MS = 50;
     private static final String SYNOD_PACKAGES = "io.synod.";
@@ -40,7 +40,7 @@ public final class AtExit
     }
 
     /**
-     * Registers resources to close when the JVM exits. The hook waits up to 5 seconds for each. It waits only 1 second
+     * Registers resources to close when the JVM exits. The hook waits up to 10 seconds for each. It waits only 1 second
      * if a Synod callback has called {@link System#exit}, because that callback never returns, and a resource may be
      * waiting for it.
      *

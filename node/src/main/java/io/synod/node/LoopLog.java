@@ -28,6 +28,8 @@ public final class LoopLog extends FutureLog
     /** The handle through which the node closes this log. */
     private final class NodeHandle implements Handle
     {
+        private volatile Runnable report = () -> {};
+
         @Override
         public boolean isHandling()
         {
@@ -35,9 +37,17 @@ public final class LoopLog extends FutureLog
         }
 
         @Override
+        public void beginFlush()
+        {
+            // The node closes this log's connection before it closes this handle.
+            report = isNotified ? futures.flush() : report;
+        }
+
+        @Override
         public void close()
         {
-            LoopLog.this.close();
+            release();
+            report.run();
         }
     }
 
@@ -131,9 +141,16 @@ public final class LoopLog extends FutureLog
         return node.awaitLeader(timeout);
     }
 
-    /** Closes this log. The node stays open. */
+    /** Waits for the queued commands, unless the loop's thread calls this, and closes this log. The node stays open. */
     @Override
     public void close()
+    {
+        final Runnable report = futures.flush();
+        release();
+        report.run();
+    }
+
+    private void release()
     {
         isClosed = true;
         polling.close();

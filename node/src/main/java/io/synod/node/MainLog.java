@@ -54,6 +54,16 @@ public abstract class MainLog extends FutureLog
         return admin;
     }
 
+    /**
+     * Closes this node or client like {@link #close}, but does not wait for queued commands, and does not report them.
+     * Their futures fail, and they may or may not be in the log.
+     */
+    public void abort()
+    {
+        connector.abandonCommands();
+        close();
+    }
+
     /** Returns the cluster's named logs, which need members with {@code namedLogs=true}. */
     public NamedLogs logs()
     {

@@ -48,11 +48,12 @@ final class NamedLog extends FutureLog
             new AdminCalls(config, new AdminPoller.Shared(futures())));
     }
 
-    /** Has no effect, because all users of the client or node share this object. */
+    /** Waits for the queued commands. The log stays usable, because all users of the client or node share it. */
     @Override
     public void close()
     {
         // Nothing leaks: a log has no resources while it is not in use.
+        futures().flush().run();
     }
 
     @Override

@@ -71,9 +71,10 @@ public final class SynodClient extends MainLog
     }
 
     /**
-     * Closes this client with all its appenders and subscriptions. Waits for running handlers to return. Also waits,
-     * for at most a few seconds, for appenders and subscriptions that another thread is closing. If a handler calls
-     * this, its own appender or subscription closes when the handler returns.
+     * Stores the queued commands of all logs, as in {@link io.synod.OrderedLog#close}, and closes this client with
+     * all its appenders and subscriptions. Waits for running handlers to return. Also waits, for at most a few seconds,
+     * for appenders and subscriptions that another thread is closing. If a handler calls this, its own appender or
+     * subscription closes when the handler returns.
      */
     @Override
     public void close()

@@ -47,7 +47,7 @@ public final class StateMaintenance implements Runnable
     {
         try
         {
-            futures.client().commands().add(Request.command(command, Outcome.NOTHING)).join();
+            futures.client().commands().add(Request.command(command, Outcome.NOTHING).asUpkeep()).join();
         }
         catch (final InterruptedException | IllegalStateException | CompletionException ex)
         {

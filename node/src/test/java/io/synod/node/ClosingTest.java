@@ -380,7 +380,7 @@ final class ClosingTest
         blocked.start();
         TestCluster.await("blocked", () -> blocked.getState() == Thread.State.WAITING);
 
-        client.close();
+        client.abort();
 
         futures.add(last.get());
         for (final CompletableFuture<Long> future : futures)

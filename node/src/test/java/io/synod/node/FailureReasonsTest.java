@@ -100,6 +100,7 @@ final class FailureReasonsTest
                 last = client.appendAsync(COMMAND);
             }
             while (!last.isDone());
+            client.abort();
         }
         assertFailure(failureOf(last), RejectedExecutionException.class, Reason.BACK_PRESSURED, true);
         assertFailure(failureOf(first), IllegalStateException.class, Reason.CLOSED, true);

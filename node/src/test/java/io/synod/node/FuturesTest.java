@@ -139,6 +139,7 @@ final class FuturesTest
             assertTrue(waiting.stream().noneMatch(CompletableFuture::isDone));
             assertInstanceOf(RejectedExecutionException.class,
                 assertThrows(ExecutionException.class, alone.appendAsync(new byte[8])::get).getCause());
+            alone.abort();
         }
     }
 
@@ -183,6 +184,7 @@ final class FuturesTest
             {
                 assertTrue(bytes <= Runtime.getRuntime().maxMemory() / 32, bytes + " bytes are waiting");
             }
+            alone.abort();
         }
     }
 

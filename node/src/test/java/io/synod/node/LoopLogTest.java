@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.OrderedLog;
+import io.synod.SynodException;
 import io.synod.journal.Durability;
 import io.synod.transport.aeron.DriverMode;
 
@@ -187,7 +188,7 @@ final class LoopLogTest
         loop.shutdownNow();
         assertTrue(loop.awaitTermination(30, TimeUnit.SECONDS));
         final CompletableFuture<Long> left = append();
-        log.close();
+        assertThrows(SynodException.class, log::close);
         assertInstanceOf(IllegalStateException.class, failureOf(left));
     }
 

@@ -4,7 +4,9 @@ package io.synod.node;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -119,7 +121,7 @@ final class TestCluster implements AutoCloseable
 
     void stop(final int memberId)
     {
-        nodes[memberId].close();
+        nodes[memberId].abort();
         nodes[memberId] = null;
     }
 
@@ -237,6 +239,7 @@ final class TestCluster implements AutoCloseable
     @Override
     public void close()
     {
-        CloseHelper.closeAll(nodes);
+        CloseHelper.closeAll(
+            Arrays.stream(nodes).filter(Objects::nonNull).<AutoCloseable>map(node -> node::abort).toList());
     }
 }

@@ -95,4 +95,10 @@ final class MachineAppender implements Appender
     {
         appender.close();
     }
+
+    @Override
+    public void abort()
+    {
+        appender.abort();
+    }
 }

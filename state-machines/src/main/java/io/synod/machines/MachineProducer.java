@@ -57,4 +57,10 @@ record MachineProducer(LogProducer producer, MachineName machine) implements Log
     {
         producer.close();
     }
+
+    @Override
+    public void abort()
+    {
+        producer.abort();
+    }
 }

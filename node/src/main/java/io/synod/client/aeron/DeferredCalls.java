@@ -33,6 +33,7 @@ final class DeferredCalls
     private final long maxBytes = Math.min(MAX_BYTES, 2 * QueueMemory.bytes());
     private Ack spare;
     private int outcomeCount;
+    private int failureCount;
     private long lastOutcomeId;
     private int answerCount;
     private long bytes;
@@ -50,10 +51,10 @@ final class DeferredCalls
         return count;
     }
 
-    /** Whether new requests must wait until the application has polled. */
+    /** Whether new requests must wait until the application has polled. They must not pass an unseen failure. */
     boolean isFull()
     {
-        return calls.size() >= MAX_CALLS || isOutOfSpace();
+        return failureCount > 0 || calls.size() >= MAX_CALLS || isOutOfSpace();
     }
 
     /** Whether no further answers may be received before the application has polled. */
@@ -66,6 +67,12 @@ final class DeferredCalls
     int outcomeCount()
     {
         return outcomeCount;
+    }
+
+    /** The number of those commands that have failed, other than by a conflict. */
+    int failureCount()
+    {
+        return failureCount;
     }
 
     /** Whether this request's outcome is queued here. Outcomes arrive in the order of request ids, without gaps. */
@@ -89,6 +96,16 @@ final class DeferredCalls
         });
         outcomeCount++;
         lastOutcomeId = requestId;
+    }
+
+    private void addFailure(final long requestId, final Consumer<AckHandler> call)
+    {
+        addOutcome(requestId, handler ->
+        {
+            failureCount--;
+            call.accept(handler);
+        });
+        failureCount++;
     }
 
     private void addAnswer(final Consumer<AnswerHandler> call)
@@ -152,13 +169,13 @@ final class DeferredCalls
         @Override
         public void onUnknown(final long requestId)
         {
-            addOutcome(requestId, handler -> handler.onUnknown(requestId));
+            addFailure(requestId, handler -> handler.onUnknown(requestId));
         }
 
         @Override
         public void onRefused(final long requestId, final long reason)
         {
-            addOutcome(requestId, handler -> handler.onRefused(requestId, reason));
+            addFailure(requestId, handler -> handler.onRefused(requestId, reason));
         }
 
         @Override

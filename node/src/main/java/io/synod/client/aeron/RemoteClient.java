@@ -8,6 +8,8 @@ import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.AgentTerminationException;
+import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
 
 import io.synod.AckHandler;
 import io.synod.AnswerHandler;
@@ -19,6 +21,7 @@ import io.synod.client.ClientTimes;
 import io.synod.client.Members;
 import io.synod.client.ProducerCore;
 import io.synod.client.TaggedCommands;
+import io.synod.handle.CloseWait;
 import io.synod.handle.Closing;
 import io.synod.handle.ExclusiveHandle;
 import io.synod.handle.Handle;
@@ -81,6 +84,10 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
     private boolean isSilenceChecked;
     /** When {@link #prepareClose} asked to close the session; 0 if it has not. */
     private long preparedNs;
+    /** Whether {@link #close} waits for commands. The owners of other connections track their commands themselves. */
+    private volatile boolean isFlushed;
+    /** Null until closing has begun. */
+    private volatile CloseWait closeWait;
 
     private RemoteClient(
         final ClientConnection connection,
@@ -132,6 +139,7 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
     {
         core.wantSession();
         isAppender = true;
+        isFlushed = true;
         return withBackgroundPolling();
     }
 
@@ -140,6 +148,7 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
     {
         core.wantAnswers();
         isAppender = true;
+        isFlushed = true;
         offered = COMMAND_WITH_ANSWER;
         offeredTagged = TAGGED_WITH_ANSWER;
         return withBackgroundPolling();
@@ -473,6 +482,25 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
     }
 
     @Override
+    public void beginFlush()
+    {
+        closeWait = new CloseWait(System.nanoTime());
+    }
+
+    @Override
+    public void abandonCommands()
+    {
+        isFlushed = false;
+    }
+
+    @Override
+    public void abort()
+    {
+        abandonCommands();
+        close();
+    }
+
+    @Override
     public void prepareClose()
     {
         if (!use.tryUse())
@@ -481,9 +509,12 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
         }
         try
         {
-            preparedNs = System.nanoTime();
-            core.closeSession();
-            connection.workWhileClosing();
+            if (!isFlushed || core.inFlight() == 0)
+            {
+                preparedNs = System.nanoTime();
+                core.closeSession();
+                connection.workWhileClosing();
+            }
         }
         catch (final AgentTerminationException ex)
         {
@@ -524,8 +555,39 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
     @Override
     protected void releaseResources()
     {
-        Closing.closeAll(
+        Closing.closeAll(this::flush,
             () -> connection.disconnect(core.members(), this::closeSession), connection, () -> onClose.accept(this));
+    }
+
+    /** Waits for the unacknowledged commands. Throws if any are left, or have failed since the last poll. */
+    private void flush()
+    {
+        if (!isFlushed)
+        {
+            return;
+        }
+        final CloseWait wait = closeWait == null ? new CloseWait(System.nanoTime()) : closeWait;
+        final IdleStrategy idle = new BackoffIdleStrategy();
+        RuntimeException failure = null;
+        try
+        {
+            boolean isWaiting = core.inFlight() > 0;
+            while (isWaiting)
+            {
+                connection.refuseIfFailed();
+                idle.idle(pollInBackground());
+                isWaiting = isFlushed && wait.continues(core.inFlight(), System.nanoTime());
+            }
+        }
+        catch (final RuntimeException ex)
+        {
+            failure = ex;
+        }
+        if (isFlushed)
+        {
+            final String cause = failure == null ? waitCause().text() : failure.getMessage();
+            CloseWait.report(core.inFlight(), cause, deferred.failureCount(), failure);
+        }
     }
 
     /**

@@ -17,7 +17,8 @@ public record WaitCause(Reason reason, String text)
 {
     /** The connection has no known problem. */
     public static final WaitCause NONE = new WaitCause(Reason.TIMED_OUT,
-        "the client knows of no obstacle. Allow more time, and run 'synod doctor' if this persists");
+        "the leader has not responded yet. It may be busy, or it may have failed a moment ago. Allow time for an " +
+        "election, and run 'synod doctor' if this persists");
 
     static final WaitCause NO_LEADER = new WaitCause(Reason.NO_LEADER,
         "there is no leader that this client and a majority of the members can reach. Start the members that are " +
@@ -34,6 +35,12 @@ public record WaitCause(Reason reason, String text)
     /** No member has responded, and the reason is not known yet. */
     public static final WaitCause CONNECTING = new WaitCause(Reason.UNREACHABLE,
         "no member has responded yet. Allow more time, or run 'synod doctor'");
+
+    /** Whether the client knows of a problem, so that waiting a little longer is unlikely to help. */
+    public boolean isObstacle()
+    {
+        return !equals(NONE) && !equals(CONNECTING);
+    }
 
     static WaitCause ofStuckMachines(final Members members)
     {

@@ -51,12 +51,75 @@ final class AppendFuture<T> extends ExplainedFuture<T>
      */
     private final CompletableFuture<T> outcome = new CompletableFuture<>();
     private final Owner owner;
+    private final Supplier<WaitCause> waitCause;
+    /** Whether the application has read this future, or attached any callback. */
+    private volatile boolean isRead;
+    private volatile boolean isHandled;
+    private volatile boolean isGivenUp;
+    /** The gap that the failure of this command belongs to; null if there is none. */
+    private volatile Gap gap;
 
     /** {@code waitCause} explains timeouts. */
     AppendFuture(final Owner owner, final Supplier<WaitCause> waitCause)
     {
-        super(waitCause);
+        this.waitCause = waitCause;
         this.owner = owner;
+    }
+
+    @Override
+    WaitCause waitCause()
+    {
+        return waitCause.get();
+    }
+
+    private void onRead()
+    {
+        isRead = true;
+        final Gap joined = gap;
+        if (joined != null)
+        {
+            joined.see();
+        }
+    }
+
+    @Override
+    void onHandled()
+    {
+        isHandled = true;
+        onRead();
+    }
+
+    @Override
+    void onGivenUp()
+    {
+        isGivenUp = true;
+        onRead();
+    }
+
+    boolean isRead()
+    {
+        return isRead || hasCallbacks();
+    }
+
+    boolean isHandled()
+    {
+        return isHandled;
+    }
+
+    /** Whether {@code close} need not wait for this future. */
+    boolean isOver()
+    {
+        return isGivenUp || isDone();
+    }
+
+    /** Makes reading this future count as seeing the gap. */
+    void joinGap(final Gap newGap)
+    {
+        gap = newGap;
+        if (isRead())
+        {
+            newGap.see();
+        }
     }
 
     /** Sets the outcome, which is {@code value} if {@code failure} is null. Wakes waiters, but runs no callbacks. */
@@ -72,6 +135,13 @@ final class AppendFuture<T> extends ExplainedFuture<T>
         }
     }
 
+    /** Fails a request that was never queued, and so has no callbacks yet. */
+    void refuse(final Throwable failure)
+    {
+        outcome.completeExceptionally(failure);
+        super.completeExceptionally(failure);
+    }
+
     boolean hasCallbacks()
     {
         return getNumberOfDependents() > 0;
@@ -81,6 +151,7 @@ final class AppendFuture<T> extends ExplainedFuture<T>
     @Override
     public <U> CompletableFuture<U> newIncompleteFuture()
     {
+        onRead();
         if (outcome.isDone() && !super.isDone())
         {
             owner.onLateCallback();
@@ -122,12 +193,14 @@ final class AppendFuture<T> extends ExplainedFuture<T>
     @Override
     public boolean complete(final T value)
     {
+        onGivenUp();
         return outcome.complete(value) && super.complete(value);
     }
 
     @Override
     public boolean completeExceptionally(final Throwable reason)
     {
+        onGivenUp();
         return outcome.completeExceptionally(reason) && super.completeExceptionally(reason);
     }
 
@@ -140,6 +213,7 @@ final class AppendFuture<T> extends ExplainedFuture<T>
     @Override
     public T get() throws InterruptedException, ExecutionException
     {
+        onHandled();
         owner.onWaiting(1);
         try
         {
@@ -168,6 +242,7 @@ final class AppendFuture<T> extends ExplainedFuture<T>
     @Override
     public T join()
     {
+        onHandled();
         owner.onWaiting(1);
         try
         {
@@ -182,6 +257,7 @@ final class AppendFuture<T> extends ExplainedFuture<T>
     @Override
     public T getNow(final T valueIfAbsent)
     {
+        onPolled();
         return outcome.getNow(valueIfAbsent);
     }
 
@@ -220,6 +296,16 @@ final class AppendFuture<T> extends ExplainedFuture<T>
     @Override
     public boolean isCompletedExceptionally()
     {
+        onPolled();
         return outcome.isCompletedExceptionally();
+    }
+
+    /** Polling shows a failure only once there is one. */
+    private void onPolled()
+    {
+        if (outcome.isDone())
+        {
+            onRead();
+        }
     }
 }

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 
 import org.agrona.collections.ArrayListUtil;
 
@@ -60,6 +61,12 @@ final class ChildClients
     Polled add(final FutureClient client, final long lingerNs)
     {
         return new Child(client, lingerNs);
+    }
+
+    /** The ledgers of the children that may have pending commands. Any thread may call this. */
+    Stream<CommandLedger> ledgers()
+    {
+        return listed.stream().map(child -> child.client.commands().ledger());
     }
 
     /** Whether no child had work pending in the last iteration. */

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client.futures;
 
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import org.agrona.concurrent.SystemNanoClock;
@@ -12,6 +14,7 @@ final class ClientContext
     /** Only for the polling thread. */
     final CallbackWakeUps wakeUps;
     final QueueCapacity.Budgets budgets;
+    final Set<Gap> unseenGaps = ConcurrentHashMap.newKeySet();
     private final AtomicInteger waitingCallbacks = new AtomicInteger();
     private volatile Thread poller;
 
@@ -36,6 +39,12 @@ final class ClientContext
     boolean isPolling()
     {
         return Thread.currentThread() == poller;
+    }
+
+    /** False on the polling thread, which may be an event loop, because only it completes requests. */
+    boolean canWait()
+    {
+        return !isPolling() && (!callbacks.isInside() || CallbackThreads.isCurrent());
     }
 
     /** Called with 1 before any thread waits for a request to be sent or answered, and with -1 afterwards. */

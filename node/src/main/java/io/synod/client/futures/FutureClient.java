@@ -49,12 +49,13 @@ public final class FutureClient implements Agent, AutoCloseable
     FutureClient(
         final Supplier<RemoteClient> clients,
         final Function<FutureClient, Polled> start,
-        final ClientContext context)
+        final ClientContext context,
+        final CommandLedger ledger)
     {
         this.clients = clients;
         this.context = context;
-        commands = new RequestQueue(context, this::waitCause, this::wake);
-        queries = new RequestQueue(context, this::waitCause, this::wake);
+        commands = new RequestQueue(context, ledger, this::waitCause, this::wake);
+        queries = new RequestQueue(context, ledger, this::waitCause, this::wake);
         polled = start.apply(this);
     }
 

@@ -153,6 +153,15 @@ public final class FutureProducer implements LogProducer
     public void close()
     {
         isClosed = true;
+        final Runnable report = futures.flush();
+        abort();
+        report.run();
+    }
+
+    @Override
+    public void abort()
+    {
+        isClosed = true;
         futures.close();
     }
 

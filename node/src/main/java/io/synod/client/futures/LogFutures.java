@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client.futures;
 
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
@@ -22,6 +24,7 @@ public final class LogFutures implements AutoCloseable
     private final Function<FutureClient, Polled> polling;
     private final Runnable refuseIfClosed;
     private final ClientContext context;
+    private final CommandLedger ledger;
     private volatile FutureClient current;
 
     /**
@@ -57,6 +60,7 @@ public final class LogFutures implements AutoCloseable
         this.polling = polling;
         this.refuseIfClosed = refuseIfClosed;
         this.context = context;
+        ledger = new CommandLedger(context);
     }
 
     /**
@@ -83,7 +87,7 @@ public final class LogFutures implements AutoCloseable
         refuseIfClosed.run();
         if (current == null || current.hasEnded())
         {
-            current = new FutureClient(clients, polling, context);
+            current = new FutureClient(clients, polling, context, ledger);
         }
         return current;
     }
@@ -110,6 +114,24 @@ public final class LogFutures implements AutoCloseable
     public boolean isInCallback()
     {
         return context.callbacks.isInside();
+    }
+
+    /**
+     * Waits a bounded time for the queued commands of this log or producer.
+     *
+     * @return an action that throws if commands were not stored, and the application would not notice that.
+     */
+    public Runnable flush()
+    {
+        return new FinalFlush(context, List.of(ledger)).run(gap -> gap.ledger == ledger);
+    }
+
+    /** As {@link #flush}, and for all children too. */
+    public Runnable flushAll()
+    {
+        final FutureClient last = last();
+        final Stream<CommandLedger> children = last == null ? Stream.empty() : last.children.ledgers();
+        return new FinalFlush(context, Stream.concat(Stream.of(ledger), children).toList()).run(gap -> true);
     }
 
     /**

@@ -90,7 +90,7 @@ final class QueueCapacity implements AppendFuture.Owner
             return;
         }
         final long bytes = bytesOf(length);
-        if (context.isPolling() || context.callbacks.isInside() && !CallbackThreads.isCurrent())
+        if (!context.canWait())
         {
             // The polling thread, which may be an event loop, cannot wait, because only it frees capacity.
             context.callbacks.freeCapacity(() ->

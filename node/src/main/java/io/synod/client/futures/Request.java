@@ -42,11 +42,17 @@ public final class Request<T>
     /** Null for commands. */
     Consistency consistency;
     /** Not null if the request is too long for any cluster. It then has no bytes, and is never queued. */
-    private TooLongException tooLong;
+    TooLongException tooLong;
     private boolean isCounted = true;
     /** Set when the request is queued. */
     AppendFuture<T> future;
     final Outcome<T> outcome;
+    /** Whether Synod itself sends this command, and repeats it if necessary. */
+    private boolean isUpkeep;
+    /** This and the next two fields belong to the {@link CommandLedger}. Null if that does not record the request. */
+    CommandLedger.Series series;
+    long ordinal;
+    Gap seenGap;
 
     private Request(final Outcome<T> outcome)
     {
@@ -151,6 +157,23 @@ public final class Request<T>
         return this;
     }
 
+    boolean isNumbered()
+    {
+        return number != NO_NUMBER;
+    }
+
+    /** Marks a command of Synod itself. Its failure affects no other command, and {@code close} ignores it. */
+    public Request<T> asUpkeep()
+    {
+        isUpkeep = true;
+        return this;
+    }
+
+    boolean isApplicationsCommand()
+    {
+        return consistency == null && !isUpkeep;
+    }
+
     Request<T> uncounted()
     {
         isCounted = false;
@@ -175,7 +198,7 @@ public final class Request<T>
         {
             return client.offerTagged(bytes, count);
         }
-        if (count > 1 || number != NO_NUMBER)
+        if (count > 1 || isNumbered())
         {
             return client.offerAll(number, bytes, count);
         }

@@ -41,6 +41,7 @@ public final class RequestQueue implements AckHandler, AnswerHandler
     private static final long BETWEEN_TRIES_NS = 10_000_000L;
 
     private final ClientContext context;
+    private final CommandLedger ledger;
     private final Callbacks callbacks;
     private final Supplier<WaitCause> waitCause;
     private final Runnable wakePoller;
@@ -58,8 +59,13 @@ public final class RequestQueue implements AckHandler, AnswerHandler
     private Request<?> next;
 
     /** {@code waitCause} explains timeouts, and {@code wakePoller} wakes the thread that sends the requests. */
-    RequestQueue(final ClientContext context, final Supplier<WaitCause> waitCause, final Runnable wakePoller)
+    RequestQueue(
+        final ClientContext context,
+        final CommandLedger ledger,
+        final Supplier<WaitCause> waitCause,
+        final Runnable wakePoller)
     {
+        this.ledger = ledger;
         this.wakePoller = wakePoller;
         this.waitCause = waitCause;
         this.context = context;
@@ -78,12 +84,12 @@ public final class RequestQueue implements AckHandler, AnswerHandler
      */
     public <T> CompletableFuture<T> add(final Request<T> request) throws InterruptedException
     {
-        if (request.isTooLong())
-        {
-            return request.rejection();
-        }
         // Allocated first, so that an OutOfMemoryError cannot lose capacity.
         request.future = new AppendFuture<>(capacity, waitCause);
+        if (request.isTooLong())
+        {
+            return refuse(request, request.tooLong);
+        }
         capacity.acquire(request.countedLength());
         return enqueue(request);
     }
@@ -91,22 +97,32 @@ public final class RequestQueue implements AckHandler, AnswerHandler
     /** As {@link #add}, but fails with a {@link RejectedExecutionException} if the queue is full. */
     public <T> CompletableFuture<T> tryAdd(final Request<T> request)
     {
+        request.future = new AppendFuture<>(capacity, waitCause);
         if (request.isTooLong())
         {
-            return request.rejection();
+            return refuse(request, request.tooLong);
         }
-        request.future = new AppendFuture<>(capacity, waitCause);
         if (capacity.tryAcquire(request.countedLength()))
         {
             return enqueue(request);
         }
-        return CompletableFuture.failedFuture(new BackPressureException("nothing was sent: " +
+        return refuse(request, new BackPressureException("nothing was sent: " +
             QueueCapacity.MAX_WAITING + " requests are waiting for their outcome or their callbacks, or the waiting " +
             "requests fill their part of " + QueueMemory.PROPERTY + ". Try again when some have completed"));
     }
 
+    private <T> CompletableFuture<T> refuse(final Request<T> request, final RuntimeException reason)
+    {
+        ledger.onAdded(request);
+        ledger.onFailure(request, reason);
+        ledger.onOutcome(request);
+        request.future.refuse(reason);
+        return request.future;
+    }
+
     private <T> CompletableFuture<T> enqueue(final Request<T> request)
     {
+        ledger.onAdded(request);
         added.add(request);
         wakePoller.run();
         if (isClosed)
@@ -130,6 +146,11 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         isClosed = true;
         capacity.close();
         failAdded(notSent());
+    }
+
+    CommandLedger ledger()
+    {
+        return ledger;
     }
 
     boolean hasFailed()
@@ -198,6 +219,10 @@ public final class RequestQueue implements AckHandler, AnswerHandler
     {
         try
         {
+            if (!isClosed || fault != null)
+            {
+                ledger.onFailure(request, reason);
+            }
             onAnswer(request, null, reason);
             return true;
         }
@@ -233,6 +258,13 @@ public final class RequestQueue implements AckHandler, AnswerHandler
 
     private void onAck(final Request<?> request, final long sequence)
     {
+        final Gap gap = CommandLedger.gapBefore(request);
+        if (gap != null && !gap.isSeen())
+        {
+            // A caller that waits only for this command must not conclude that the earlier ones are stored too.
+            fail(request, gap.stored(sequence));
+            return;
+        }
         release(request);
         request.onAck(sequence);
         queueCallbacks(request, 0);
@@ -244,6 +276,7 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         final int length = request.countedLength();
         request.uncounted();
         capacity.onOutcome(length);
+        ledger.onOutcome(request);
     }
 
     /** An answer counts only from now on. While its continuation waits for a later request, it must not pause that. */
@@ -310,6 +343,12 @@ public final class RequestQueue implements AckHandler, AnswerHandler
 
     private boolean trySend()
     {
+        final Gap gap = CommandLedger.gapBefore(next);
+        if (gap != null)
+        {
+            fail(next, gap.notSent());
+            return true;
+        }
         final long requestId = next.send(client);
         if (requestId > 0)
         {

@@ -16,7 +16,8 @@ final class WaitTimeoutException extends TimeoutException implements SynodFailur
 
     WaitTimeoutException(final long timeoutMs, final WaitCause cause)
     {
-        super("no result within " + timeoutMs + " ms, and the request may still complete: " + cause.text());
+        super((timeoutMs > 0 ? "no result within " + timeoutMs + " ms" : "the deadline had passed before the wait") +
+            ", and the request may still complete: " + cause.text());
         reason = cause.reason();
     }
 

@@ -5,11 +5,12 @@
  *
  * <pre>
  *   LogFutures ---&gt; FutureClient ---&gt; RequestQueue ---&gt; Request, AppendFuture, QueueCapacity
+ *                         |                +--&gt; CommandLedger, Gap, FinalFlush: no command is lost unnoticed
  *                         +--&gt; AdminQueue
  *                         +--&gt; Polled, Callbacks: DedicatedThread and CallbackThreads, or LoopPolling for both
  * </pre>
  *
- * May import: the API, {@code client.aeron}, {@code runtime} for its {@code FaultStop}.
+ * May import: the API, {@code client.aeron}, {@code handle}, {@code runtime} for its {@code FaultStop}.
  */
 @Internal
 package io.synod.client.futures;

@@ -40,7 +40,7 @@ final class CatalogConnection implements CatalogLink
     @Override
     public CompletableFuture<byte[]> submit(final byte[] command)
     {
-        return send(client -> client.commands().tryAdd(Request.command(command, Outcome.ANSWER)));
+        return send(client -> client.commands().tryAdd(Request.command(command, Outcome.ANSWER).asUpkeep()));
     }
 
     @Override

@@ -72,6 +72,7 @@ public final class LogConnector
     private final OpenHandles handles = new OpenHandles();
     private final ReentrantLock closing = new ReentrantLock();
     private volatile boolean isClosed;
+    private volatile boolean areCommandsAbandoned;
 
     /** {@code idleStrategies} is for the thread that polls the futures' connections. */
     public LogConnector(final Owner owner, final SharedChannels channels, final Supplier<IdleStrategy> idleStrategies)
@@ -216,17 +217,37 @@ public final class LogConnector
     }
 
     /**
-     * Closes {@link #futures}, all handles and then {@code rest}, which may be null. Later calls only wait until that
-     * is done.
+     * Waits for the queued commands, and closes {@link #futures}, all handles and then {@code rest}, which may be null.
+     * Throws afterward if commands were not stored. Later calls only wait until all is closed.
      */
     public void close(final AutoCloseable rest)
     {
-        final boolean isHandling = handles.isHandling() || futures.isInCallback();
+        Closing.closeAll(this::handOver, () -> flushAndRelease(rest), this::awaitHandlers);
+    }
+
+    /** Makes {@link #close} neither wait for commands nor report them. */
+    public void abandonCommands()
+    {
+        areCommandsAbandoned = true;
+        handles.abandonCommands();
+    }
+
+    private boolean isHandling()
+    {
+        return handles.isHandling() || futures.isInCallback();
+    }
+
+    private void handOver()
+    {
         if (!isClosed)
         {
             closeDependents(HANDOVER_NS);
         }
-        if (!isHandling)
+    }
+
+    private void flushAndRelease(final AutoCloseable rest)
+    {
+        if (!isHandling())
         {
             closing.lock();
         }
@@ -239,15 +260,26 @@ public final class LogConnector
         {
             if (!isClosed)
             {
+                final Runnable report = areCommandsAbandoned ? () -> {} : flush();
                 isClosed = true;
-                Closing.closeAll(futures, handles::closeAll, channels::stopLingering, rest);
+                Closing.closeAll(futures, report::run, handles::closeAll, channels::stopLingering, rest);
             }
         }
         finally
         {
             closing.unlock();
         }
-        if (!isHandling)
+    }
+
+    private Runnable flush()
+    {
+        handles.beginFlush();
+        return futures.flushAll();
+    }
+
+    private void awaitHandlers()
+    {
+        if (!isHandling())
         {
             // A handler skips these waits, as it would wait for itself. Its connection closes when it returns.
             handles.awaitReleased();

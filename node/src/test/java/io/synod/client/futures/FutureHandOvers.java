@@ -92,7 +92,8 @@ final class FutureHandOvers
 
     private static RequestQueue queue(final Callbacks callbacks)
     {
-        return new RequestQueue(new ClientContext(callbacks), () -> WaitCause.CONNECTING, () -> {});
+        final ClientContext context = new ClientContext(callbacks);
+        return new RequestQueue(context, new CommandLedger(context), () -> WaitCause.CONNECTING, () -> {});
     }
 
     private static CompletableFuture<Long> append(final RequestQueue queue)
@@ -140,8 +141,9 @@ final class FutureHandOvers
     {
         private final Throwable fault = new IllegalStateException("the node has stopped");
         private final ChildClients children = new ChildClients(() -> {});
+        private final ClientContext context = new ClientContext(new CountedCallbacks());
         private final FutureClient child =
-            new FutureClient(() -> null, client -> children.add(client, 0), new ClientContext(new CountedCallbacks()));
+            new FutureClient(() -> null, client -> children.add(client, 0), context, new CommandLedger(context));
         private CompletableFuture<Long> future;
 
         @Actor

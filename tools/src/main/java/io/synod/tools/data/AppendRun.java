@@ -128,7 +128,10 @@ final class AppendRun implements AckHandler
         }
         giveUp();
         summarise(nowNs - startNs);
-        return exitCode();
+        final int exitCode = exitCode();
+        // The summary has reported the unacknowledged lines.
+        appender.abort();
+        return exitCode;
     }
 
     private int offer()

@@ -37,9 +37,18 @@ final class LogUpload implements AckHandler
     static long send(final BackupInput input, final OrderedLog log, final long bytesPerSecond, final long timeoutNs)
         throws IOException, InterruptedException
     {
-        try (ReadableByteChannel channel = input.opener().open(); Appender appender = log.newAppender())
+        try (ReadableByteChannel channel = input.opener().open())
         {
-            return new LogUpload(appender, timeoutNs).send(channel, bytesPerSecond);
+            final Appender appender = log.newAppender();
+            try
+            {
+                return new LogUpload(appender, timeoutNs).send(channel, bytesPerSecond);
+            }
+            finally
+            {
+                // Pieces are left only if the upload has failed.
+                appender.abort();
+            }
         }
     }
 

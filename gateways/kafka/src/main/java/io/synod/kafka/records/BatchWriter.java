@@ -13,7 +13,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-import org.agrona.CloseHelper;
 import org.apache.kafka.common.protocol.Errors;
 
 import io.synod.LogProducer;
@@ -403,7 +402,11 @@ final class BatchWriter
             unfinished.clear();
             waiting.clear();
         }
-        CloseHelper.quietClose(open);
+        if (open != null)
+        {
+            // This may be an event loop, and each batch reports its own failure.
+            open.abort();
+        }
         failed.forEach(offset -> offset.completeExceptionally(cause));
     }
 }

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.client.futures;
+
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+import io.synod.ConflictException;
+import io.synod.failure.Reason;
+import io.synod.support.Causes;
+
+/**
+ * Keeps the application's commands for one log or producer from being lost unnoticed. It lists those without an outcome
+ * for {@code close}, and fails a thread's later commands until the application has seen a {@link Gap} in them. It
+ * outlasts faults of the connection. Thread-safe.
+ */
+final class CommandLedger
+{
+    /** The commands of one thread, whose order the application knows. */
+    static final class Series
+    {
+        /** Written only by that thread. */
+        private long count;
+        private volatile Gap gap;
+    }
+
+    private final ClientContext context;
+    private final Queue<AppendFuture<?>> pending = new ConcurrentLinkedQueue<>();
+    private final ThreadLocal<Series> series = ThreadLocal.withInitial(Series::new);
+
+    CommandLedger(final ClientContext context)
+    {
+        this.context = context;
+    }
+
+    /** Called by the thread that hands the command over. */
+    void onAdded(final Request<?> request)
+    {
+        if (!request.isApplicationsCommand())
+        {
+            return;
+        }
+        request.series = series.get();
+        request.ordinal = ++request.series.count;
+        final Gap gap = request.series.gap;
+        request.seenGap = gap != null && gap.isSeen() ? gap : null;
+        pending.add(request.future);
+    }
+
+    /** Returns the gap that the application had not seen when it handed this command over; null if there is none. */
+    static Gap gapBefore(final Request<?> request)
+    {
+        final Gap gap = request.series == null ? null : request.series.gap;
+        // A producer's numbers already keep its commands from passing a gap.
+        return gap != null && gap != request.seenGap && gap.ordinal < request.ordinal && !request.isNumbered() ?
+            gap : null;
+    }
+
+    void onOutcome(final Request<?> request)
+    {
+        if (request.series != null)
+        {
+            pending.remove(request.future);
+        }
+    }
+
+    /** Call this before the future fails. */
+    void onFailure(final Request<?> request, final RuntimeException failure)
+    {
+        if (request.series == null || !leavesGap(failure))
+        {
+            return;
+        }
+        Gap gap = gapBefore(request);
+        if (gap == null && request.future.isRead())
+        {
+            return;
+        }
+        if (gap == null)
+        {
+            gap = new Gap(this, request.ordinal, failure, context.unseenGaps);
+            request.series.gap = gap;
+        }
+        request.future.joinGap(gap);
+        if (gap.add() == 2 && !gap.isSeen() && !request.isNumbered())
+        {
+            System.getLogger("io.synod").log(Level.WARNING, "a command has failed, and later commands of its thread " +
+                "fail too until the application checks one of their futures: " + gap.cause);
+        }
+    }
+
+    /** A failed condition is a result, and a command without a result is in the log. */
+    private static boolean leavesGap(final RuntimeException failure)
+    {
+        final Reason reason = Causes.reasonOf(failure);
+        return !(failure instanceof ConflictException) && reason != Reason.CONDITION_TOO_OLD &&
+            reason != Reason.INVALID_POSITION && reason != Reason.RESULT_LOST && reason != Reason.SKIPPED;
+    }
+
+    List<AppendFuture<?>> pending()
+    {
+        return List.copyOf(pending);
+    }
+}
