@@ -128,6 +128,7 @@ final class Exchange
             return response;
         }
         final String clientId = Objects.requireNonNullElse(RequestHeader.parse(frame).clientId(), "");
+        ListLimits.check(api.key(), version, frame);
         final AbstractRequest request =
             AbstractRequest.parseRequest(api.key(), version, new ByteBufferAccessor(frame)).request;
         wantsAcks = request instanceof ProduceRequest produce && produce.acks() != 0;
