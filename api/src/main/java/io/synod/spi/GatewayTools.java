@@ -3,6 +3,10 @@ package io.synod.spi;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.Collection;
+import java.util.function.Predicate;
+
+import io.synod.OrderedLog;
 
 /** What {@code node} offers a gateway, even one that runs on a client instead of a member. Thread-safe. */
 public interface GatewayTools
@@ -16,8 +20,8 @@ public interface GatewayTools
     @FunctionalInterface
     interface Pages
     {
-        /** {@code authorization} is the header of that name, or null. An exception results in the status 500. */
-        Page reply(String path, String authorization) throws IOException;
+        /** {@code host} and {@code authorization} are headers, or null. An exception results in the status 500. */
+        Page reply(String path, String host, String authorization) throws IOException;
     }
 
     /** A running HTTP server. Its port is free once it is closed. */
@@ -40,6 +44,16 @@ public interface GatewayTools
 
     /** Reads grants that are separated by spaces. Throws {@code ConfigException} if they are invalid. */
     ClientRights parseGrants(String grants);
+
+    /** Whether a log's member or client has credentials. It is true for a wrapper, which does not reveal that. */
+    boolean mayHaveCredentials(OrderedLog log);
+
+    /**
+     * Returns the status page's check of Host headers, which prevents DNS rebinding.
+     *
+     * @param names the host names to allow besides IP addresses and local names; {@code *} allows all.
+     */
+    Predicate<String> hostCheck(Collection<String> names);
 
     /**
      * Starts a read-only HTTP server with the limits of a member's status page, on threads of the given name.

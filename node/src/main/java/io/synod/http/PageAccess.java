@@ -4,11 +4,6 @@ package io.synod.http;
 import java.net.InetAddress;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.Locale;
-import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 import com.sun.net.httpserver.Headers;
 
@@ -19,9 +14,6 @@ import io.synod.transport.keys.PageToken;
 final class PageAccess
 {
     private static final String BEARER = "Bearer ";
-    private static final Pattern HOST = Pattern.compile("(\\[[0-9a-f:.]+]|[a-z0-9._-]+?)\\.?(:[0-9]*)?");
-    /** IP addresses, and names that cannot be registered in the public DNS. */
-    private static final Pattern SAFE_HOST = Pattern.compile("\\[.*|[0-9.]+|[^.]+|.*\\.localhost");
 
     /** Whether a request may see names, and if not, why. The page explains each case. */
     enum Names
@@ -29,29 +21,18 @@ final class PageAccess
         SHOWN, NEEDS_TOKEN, BAD_TOKEN, LOCAL_ONLY
     }
 
-    private final Set<String> hosts;
+    private final KnownHosts hosts;
 
     /** {@code hosts} are the host names that the operator has configured; {@code *} allows all. */
     PageAccess(final Collection<String> hosts)
     {
-        this.hosts = hosts.stream().map(PageAccess::nameIn).collect(Collectors.toSet());
+        this.hosts = new KnownHosts(hosts);
     }
 
-    private static String nameIn(final String hostAndPort)
-    {
-        final Matcher host = HOST.matcher(hostAndPort.toLowerCase(Locale.ROOT));
-        return host.matches() ? host.group(1) : hostAndPort;
-    }
-
-    /**
-     * Whether the page may be served for this Host header. The check prevents DNS rebinding, in which a web site points
-     * its own name at a member to read the responses. The browser then still sends the site's name as the Host. A
-     * request without a Host does not come from a browser.
-     */
+    /** Whether the page may be served for this Host header. */
     boolean allowsHost(final String host)
     {
-        return host == null || hosts.contains("*") || hosts.contains(nameIn(host)) ||
-            (HOST.matcher(host.toLowerCase(Locale.ROOT)).matches() && SAFE_HOST.matcher(nameIn(host)).matches());
+        return hosts.allows(host);
     }
 
     /**

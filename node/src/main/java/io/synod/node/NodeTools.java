@@ -3,7 +3,13 @@ package io.synod.node;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.Collection;
+import java.util.function.Predicate;
 
+import com.sun.net.httpserver.Headers;
+
+import io.synod.OrderedLog;
+import io.synod.http.KnownHosts;
 import io.synod.http.PageServer;
 import io.synod.member.Release;
 import io.synod.protocol.Ballot;
@@ -41,13 +47,26 @@ enum NodeTools implements GatewayTools
     }
 
     @Override
+    public boolean mayHaveCredentials(final OrderedLog log)
+    {
+        return !(log instanceof MainLog known) || !known.clientConfig().transport().keys().isEmpty();
+    }
+
+    @Override
+    public Predicate<String> hostCheck(final Collection<String> names)
+    {
+        return new KnownHosts(names)::allows;
+    }
+
+    @Override
     public HttpServer servePages(final String name, final InetSocketAddress address, final Pages pages)
         throws IOException
     {
         return new Running(PageServer.open(name, address, exchange ->
         {
-            final Page page =
-                pages.reply(exchange.getRequestURI().getPath(), exchange.getRequestHeaders().getFirst("Authorization"));
+            final Headers headers = exchange.getRequestHeaders();
+            final Page page = pages.reply(
+                exchange.getRequestURI().getPath(), headers.getFirst("Host"), headers.getFirst("Authorization"));
             PageServer.send(exchange, page.status(), page.type(), page.text());
         }));
     }

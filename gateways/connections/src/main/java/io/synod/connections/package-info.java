@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * I/O threads and TLS, shared by the gateways.
+ * I/O threads, TLS and the rule for anonymous clients, shared by the gateways.
  * <dl>
  * <dt>Advanced</dt>
  * <dd>{@link PemFiles}</dd>

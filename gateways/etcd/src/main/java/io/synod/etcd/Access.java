@@ -76,16 +76,25 @@ final class Access implements ServerInterceptor
     private final ClusterView cluster;
     private final LeaderWatch leader;
     private final boolean usesCertificates;
+    private final boolean needsLogin;
     private final Tokens tokens = new Tokens();
     private volatile CachedUsers cached = new CachedUsers(Users.NONE, System.nanoTime() - CACHE_NS);
     private CompletableFuture<CachedUsers> currentQuery = CompletableFuture.completedFuture(cached);
     /** The next query, for calls that arrived after {@code currentQuery} was sent; null if there are none. */
     private CompletableFuture<CachedUsers> nextQuery;
 
-    /** If {@code usesCertificates} is set, the common name in a client's certificate is its user name. */
+    /**
+     * If {@code usesCertificates} is set, the common name in a client's certificate is its user name. If {@code
+     * needsLogin} is set, nobody is served while authentication is disabled.
+     */
     Access(
-        final Store store, final ClusterView cluster, final LeaderWatch leader, final boolean usesCertificates)
+        final Store store,
+        final ClusterView cluster,
+        final LeaderWatch leader,
+        final boolean usesCertificates,
+        final boolean needsLogin)
     {
+        this.needsLogin = needsLogin;
         this.leader = leader;
         this.store = store;
         this.cluster = cluster;
@@ -175,7 +184,7 @@ final class Access implements ServerInterceptor
     private CompletableFuture<Users> nearest()
     {
         final CachedUsers now = cached;
-        return now.isDisabledWithin(CACHE_NS) ? CompletableFuture.completedFuture(now.users()) :
+        return !needsLogin && now.isDisabledWithin(CACHE_NS) ? CompletableFuture.completedFuture(now.users()) :
             // Keep the cached users if they are newer, because the nearest member may lag.
             read(now, Consistency.LOCAL).thenApply(found -> found.users().orNewer(cached.users()));
     }
@@ -188,6 +197,11 @@ final class Access implements ServerInterceptor
 
     Rights rightsOf(final Caller caller, final Users users)
     {
+        if (needsLogin && !users.isEnabled)
+        {
+            throw Status.UNAUTHENTICATED.withDescription("synod: this gateway serves only authenticated clients, but " +
+                "etcd authentication is disabled: restart it with etcd.rootPassword").asRuntimeException();
+        }
         return !users.isEnabled ? Rights.ALL : new Rights(users, caller.token() == null ? nameOf(caller.session()) :
             tokens.ownerOf(users, caller.token().replaceFirst("^Bearer ", "")));
     }
@@ -209,7 +223,7 @@ final class Access implements ServerInterceptor
     private CompletableFuture<CachedUsers> current()
     {
         final CachedUsers now = cached;
-        if (!now.isDisabledWithin(CACHE_NS))
+        if (needsLogin || !now.isDisabledWithin(CACHE_NS))
         {
             return query();
         }
@@ -283,6 +297,11 @@ final class Access implements ServerInterceptor
         {
             rightsOf(caller, now.users()).checkAdmin();
             final Users next = change.apply(now.users());
+            if (needsLogin && !next.isEnabled)
+            {
+                throw Status.FAILED_PRECONDITION.withDescription("synod: this gateway serves only authenticated " +
+                    "clients: to disable authentication, first set etcd.open on all gateways").asRuntimeException();
+            }
             if (next == now.users())
             {
                 return CompletableFuture.completedFuture(next);
@@ -293,6 +312,14 @@ final class Access implements ServerInterceptor
                         CompletableFuture.delayedExecutor(CACHE_MS, TimeUnit.MILLISECONDS)) :
                     CompletableFuture.completedFuture(next));
         });
+    }
+
+    /** Enables authentication with a new user root, unless it is enabled. No client can call this. */
+    CompletableFuture<Users> enableWithRoot(final Supplier<CompletableFuture<ByteString>> hash)
+    {
+        return users().thenCompose(now -> now.isEnabled ? CompletableFuture.completedFuture(now) : hash.get()
+            .thenCompose(hashed -> store.replaceUsers(now.enableWithRoot(hashed).toBytes()))
+            .thenCompose(isDone -> enableWithRoot(hash)));
     }
 
     /**

@@ -4,6 +4,7 @@ package io.synod.etcd;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -25,9 +26,11 @@ import org.agrona.CloseHelper;
 import io.synod.OrderedLog;
 import io.synod.connections.ConnectionThreads;
 import io.synod.etcd.http.SharedPort;
+import io.synod.etcd.http.WebAccess;
 import io.synod.node.LoopLog;
 import io.synod.node.NodeConfig;
 import io.synod.node.SynodNode;
+import io.synod.protocol.ConfigException;
 import io.synod.role.Limits;
 import io.synod.store.Store;
 import io.synod.store.StoreCapacity;
@@ -58,6 +61,8 @@ public final class EtcdGateway implements AutoCloseable
     /** A view of the node's log that runs on an I/O thread; null if the log is not a {@link SynodNode}. */
     private final OrderedLog loopLog;
     private final Store store;
+    private final Access access;
+    private final Passwords passwords;
     private final LockQueue queue;
     private final WatchService watches;
     private final ClusterView cluster;
@@ -76,7 +81,7 @@ public final class EtcdGateway implements AutoCloseable
     private SharedPort sharedPort;
     private Server server;
 
-    private EtcdGateway(final GatewayConfig config, final OrderedLog log)
+    private EtcdGateway(final GatewayConfig config, final OrderedLog log, final boolean needsLogin)
     {
         cluster = config.cluster != null ? config.cluster :
             log instanceof SynodNode node ? ClusterView.of(node) : ClusterView.unknown();
@@ -84,7 +89,8 @@ public final class EtcdGateway implements AutoCloseable
         store = Store.on(loopLog == null ? log : loopLog);
         final Headers headers = new Headers(cluster, store);
         final LeaderWatch leader = new LeaderWatch(store, cluster, waitingCalls);
-        final Access access = new Access(store, cluster, leader, config.tls != null && config.tls.needsClients());
+        access = new Access(store, cluster, leader, config.tls != null && config.tls.needsClients(), needsLogin);
+        passwords = new Passwords(config.passwordCost, Passwords.newThread());
         queue = new LockQueue(store, access);
         watches = new WatchService(store, leader, access, headers);
         members = new ClusterService(cluster, access, headers);
@@ -94,7 +100,7 @@ public final class EtcdGateway implements AutoCloseable
             watches.bindService(), members.bindService(),
             new LockService(queue, headers).bindService(), new ElectionService(queue, headers).bindService(),
             new MaintenanceService(log, store, leader, cluster, access, headers).definition(),
-            new AuthService(access, new Passwords(config.passwordCost, Passwords.newThread()), headers).definition(),
+            new AuthService(access, passwords, headers).definition(),
             // As in etcd, the gRPC health service reports only that this process is serving, not the cluster's health.
             new HealthStatusManager().getHealthService().bindService())
             .map(service -> ServerInterceptors.intercept(service, watchOrder, waitingCalls, rule, access)).toList();
@@ -135,7 +141,7 @@ public final class EtcdGateway implements AutoCloseable
     }
 
     /**
-     * Starts a gateway without TLS.
+     * Starts a gateway with the default settings: see {@link #start(GatewayConfig, OrderedLog)}.
      *
      * @param address the address to listen on; port 0 selects a free port.
      * @param log     a log whose members run a {@code StoreMachine}. It stays open when the gateway is closed.
@@ -148,18 +154,23 @@ public final class EtcdGateway implements AutoCloseable
     }
 
     /**
-     * Starts a gateway.
+     * Starts a gateway. Clients need a certificate or an etcd login if the cluster has credentials, or if the address
+     * is not loopback and the member is not open, unless {@link GatewayConfig#withOpen} is set. This method then waits
+     * up to 10 seconds for a leader. A log in the application's own wrapper is assumed to have credentials.
      *
      * @param config the gateway's address and options.
      * @param log    a log whose members run a {@code StoreMachine}. It stays open when the gateway is closed.
      * @return a running gateway.
-     * @throws IOException if the address cannot be bound.
+     * @throws IOException     if the address cannot be bound.
+     * @throws ConfigException if clients need a login, but etcd authentication is disabled.
      */
     public static EtcdGateway start(final GatewayConfig config, final OrderedLog log) throws IOException
     {
-        final EtcdGateway gateway = new EtcdGateway(config, log);
+        final LoginSetup login = new LoginSetup(config, log);
+        final EtcdGateway gateway = new EtcdGateway(config, log, login.needsLogin());
         try
         {
+            login.run(gateway.access, gateway.passwords, gateway.timer);
             gateway.listen(config);
             return gateway;
         }
@@ -179,7 +190,7 @@ public final class EtcdGateway implements AutoCloseable
         toLocal = InProcessChannelBuilder.forName(name).directExecutor().build();
         sharedPort = new SharedPort(config.tls == null ? null : config.tls.current(), services, toLocal,
             MaintenanceService.VERSION, metrics::text, () -> store.capacity().thenApply(StoreCapacity::isFull),
-            config.origins);
+            new WebAccess(config.origins, SynodNode.gatewayTools().hostCheck(hostsOf(config))));
         server = NettyServerBuilder.forAddress(config.address, sharedPort.credentials())
             .bossEventLoopGroup(connections.loops()).workerEventLoopGroup(connections.loops())
             .channelType(ConnectionThreads.channelType())
@@ -197,6 +208,13 @@ public final class EtcdGateway implements AutoCloseable
         {
             members.ownUrl((config.tls == null ? "http://" : "https://") + host + ":" + port());
         }
+    }
+
+    /** TLS prevents DNS rebinding, because a browser checks the name against the certificate. */
+    private List<String> hostsOf(final GatewayConfig config)
+    {
+        return config.tls != null ? List.of("*") : Stream.concat(config.hosts.stream(),
+            Stream.of(config.address.getHostString(), cluster.ownHost()).filter(Objects::nonNull)).toList();
     }
 
     /** Returns the port on which the gateway listens, which is useful if it was started with port 0. */

@@ -5,6 +5,9 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+import io.synod.protocol.ConfigException;
 
 /** The settings of an {@link EtcdGateway}. Instances are immutable: each {@code with} method returns a copy. */
 public final class GatewayConfig
@@ -14,27 +17,35 @@ public final class GatewayConfig
 
     final InetSocketAddress address;
     /** Null if it was not set. */
-    final ClusterView cluster;
+    ClusterView cluster;
     /** Null if TLS is disabled. */
-    final Tls tls;
-    final Set<String> origins;
-    final long progressNs;
-    final int passwordCost;
+    Tls tls;
+    Set<String> origins = Set.of();
+    Set<String> hosts = Set.of();
+    boolean isOpen;
+    /** Null if it was not set. */
+    String rootPassword;
+    long progressNs = PROGRESS_NS;
+    int passwordCost = Passwords.DEFAULT_COST;
 
-    private GatewayConfig(
-        final InetSocketAddress address,
-        final ClusterView cluster,
-        final Tls tls,
-        final Set<String> origins,
-        final long progressNs,
-        final int passwordCost)
+    private GatewayConfig(final InetSocketAddress address)
     {
-        this.origins = Set.copyOf(origins);
         this.address = address;
-        this.cluster = cluster;
-        this.tls = tls;
-        this.progressNs = progressNs;
-        this.passwordCost = passwordCost;
+    }
+
+    private GatewayConfig with(final Consumer<GatewayConfig> change)
+    {
+        final GatewayConfig copy = new GatewayConfig(address);
+        copy.cluster = cluster;
+        copy.tls = tls;
+        copy.origins = origins;
+        copy.hosts = hosts;
+        copy.isOpen = isOpen;
+        copy.rootPassword = rootPassword;
+        copy.progressNs = progressNs;
+        copy.passwordCost = passwordCost;
+        change.accept(copy);
+        return copy;
     }
 
     /**
@@ -44,7 +55,7 @@ public final class GatewayConfig
      */
     public static GatewayConfig listen(final InetSocketAddress address)
     {
-        return new GatewayConfig(address, null, null, Set.of("*"), PROGRESS_NS, Passwords.DEFAULT_COST);
+        return new GatewayConfig(address);
     }
 
     /**
@@ -54,7 +65,7 @@ public final class GatewayConfig
      */
     public GatewayConfig withCluster(final ClusterView newCluster)
     {
-        return new GatewayConfig(address, newCluster, tls, origins, progressNs, passwordCost);
+        return with(copy -> copy.cluster = newCluster);
     }
 
     /**
@@ -64,30 +75,64 @@ public final class GatewayConfig
      */
     public GatewayConfig withTls(final Tls newTls)
     {
-        return new GatewayConfig(address, cluster, newTls, origins, progressNs, passwordCost);
+        return with(copy -> copy.tls = newTls);
     }
 
     /**
      * Sets the origins from which browser scripts may use the gateway (CORS).
      *
-     * @param newOrigins as in {@code http://app:8080}; {@code *}, the default, allows all.
+     * @param newOrigins as in {@code http://app:8080}; {@code *} allows all. The default is none.
      */
     public GatewayConfig withOrigins(final Set<String> newOrigins)
     {
-        return new GatewayConfig(address, cluster, tls, newOrigins, progressNs, passwordCost);
+        return with(copy -> copy.origins = Set.copyOf(newOrigins));
+    }
+
+    /**
+     * Sets further host names under which the JSON API is served without TLS. IP addresses, names without a dot and the
+     * listening address are always accepted. Other names are refused, to prevent DNS rebinding.
+     *
+     * @param newHosts as in {@code etcd.example.com}; {@code *} allows all.
+     */
+    public GatewayConfig withHosts(final Set<String> newHosts)
+    {
+        return with(copy -> copy.hosts = Set.copyOf(newHosts));
+    }
+
+    /**
+     * Sets whether anonymous clients are served, while etcd authentication is disabled, although the cluster has
+     * credentials or the address is not loopback. The default is false.
+     */
+    public GatewayConfig withOpen(final boolean isEnabled)
+    {
+        return with(copy -> copy.isOpen = isEnabled);
+    }
+
+    /**
+     * Makes the gateway enable etcd authentication at startup, with this password for the user {@code root}. It changes
+     * nothing if authentication is enabled already.
+     *
+     * @throws ConfigException if the password is empty.
+     */
+    public GatewayConfig withRootPassword(final String password)
+    {
+        if (password.isEmpty())
+        {
+            throw new ConfigException("the password for etcd's user root is empty: choose one, or do not set it");
+        }
+        return with(copy -> copy.rootPassword = password);
     }
 
     /** Sets the interval of progress notifications for idle watches that request them. The default is 10 minutes. */
     public GatewayConfig withProgressInterval(final Duration newInterval)
     {
-        return new GatewayConfig(
-            address, cluster, tls, origins, TimeUnit.NANOSECONDS.convert(newInterval), passwordCost);
+        return with(copy -> copy.progressNs = TimeUnit.NANOSECONDS.convert(newInterval));
     }
 
     /** Sets bcrypt's cost for new passwords, so that tests can make hashing cheap. */
     GatewayConfig withPasswordCost(final int newCost)
     {
-        return new GatewayConfig(address, cluster, tls, origins, progressNs, newCost);
+        return with(copy -> copy.passwordCost = newCost);
     }
 
     /** @deprecated use {@link #withProgressInterval(Duration)}. */

@@ -242,6 +242,14 @@ final class Users
         return new Users(version + 1, true, revision, ByteString.copyFrom(next), users, roles, List.of());
     }
 
+    /** Enables authentication in one version, with a new user {@code root} in place of any earlier one. */
+    Users enableWithRoot(final ByteString password)
+    {
+        final Users next = with(User.newBuilder().setName(ByteString.copyFromUtf8(ROOT)).setPassword(password)
+            .addRoles(ROOT).build()).enable();
+        return new Users(version + 1, true, next.revision, next.epoch, next.users, roles, next.issuers);
+    }
+
     Users disable()
     {
         return isEnabled ? new Users(version + 1, false, revision + 1, epoch, users, roles, issuers) : this;

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.etcd.command.EtcdCommand;
 import io.synod.etcd.snapshot.EtcdUsers;
+import io.synod.testkit.JavaProcess;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -96,7 +97,10 @@ class MovedUsersTest
             assertIsProtected(synod.port());
             caller.callAll("root:top Auth/UserChangePassword name: 'root' password: 'top'");
             assertEquals(1, synod(synod, "export", exported), "without a user");
-            assertEquals(0, synod(synod, "export", exported, "--user=root:top"));
+            final ProcessBuilder export = JavaProcess.small(List.of(), EtcdCommand.class, "export", exported.toString(),
+                "--endpoint=127.0.0.1:" + synod.port()).redirectOutput(ProcessBuilder.Redirect.DISCARD);
+            export.environment().put("SYNOD_ETCD_USER", "root:top");
+            assertEquals(0, export.start().waitFor());
         }
         assertEquals(List.of(), EtcdUsers.read(exported).withoutBcrypt());
         etcdctl("snapshot", "restore", exported.toString(), "--data-dir", directory.resolve("etcd").toString());

@@ -4,15 +4,10 @@ package io.synod.etcd;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 import io.etcd.jetcd.api.KVGrpc;
@@ -207,27 +202,6 @@ class SecureGatewayTest
             final int port = gateway.start(server.node());
             assertEquals(Status.Code.OK, put(port, known));
             assertEquals(Status.Code.UNAVAILABLE, put(port, null));
-        }
-    }
-
-    private static String allowedOrigin(final EtcdGateway gateway, final String page) throws Exception
-    {
-        return HttpClient.newHttpClient().send(HttpRequest.newBuilder(
-            URI.create("http://127.0.0.1:" + gateway.port() + "/version")).header("Origin", page).build(),
-            HttpResponse.BodyHandlers.discarding()).headers().firstValue("Access-Control-Allow-Origin").orElse("none");
-    }
-
-    @Test
-    void webPagesMayUseItUnlessOthersAreNamed() throws Exception
-    {
-        final GatewayConfig config =
-            GatewayConfig.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-        try (EtcdGateway all = server.anotherGateway(config);
-            EtcdGateway one = server.anotherGateway(config.withOrigins(Set.of("http://app:80"))))
-        {
-            assertEquals("*", allowedOrigin(all, "http://other"));
-            assertEquals("http://app:80", allowedOrigin(one, "http://app:80"));
-            assertEquals("none", allowedOrigin(one, "http://other"));
         }
     }
 }

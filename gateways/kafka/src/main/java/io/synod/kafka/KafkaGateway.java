@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
@@ -15,6 +16,8 @@ import org.agrona.concurrent.SystemNanoClock;
 import io.synod.LogOptions;
 import io.synod.NamedLogs;
 import io.synod.connections.CurrentTls;
+import io.synod.connections.Exposure;
+import io.synod.connections.PemFiles;
 import io.synod.kafka.admin.ConfigsApi;
 import io.synod.kafka.admin.DeleteRecordsApi;
 import io.synod.kafka.admin.LogDirsApi;
@@ -41,7 +44,6 @@ import io.synod.kafka.transactions.OpenTransactions;
 import io.synod.kafka.transactions.ProducersApi;
 import io.synod.node.SynodNode;
 import io.synod.protocol.ConfigException;
-import io.synod.spi.ClusterKeys;
 import io.synod.spi.LocalMember;
 import io.synod.support.BackgroundLog;
 import io.synod.topics.Topics;
@@ -69,7 +71,8 @@ public final class KafkaGateway implements AutoCloseable
         final LocalMember member = node.localMember();
         final MemoryBudget responseMemory = new MemoryBudget();
         final CurrentTls tls = config.tls().map(files -> new CurrentTls(files, UnaryOperator.identity())).orElse(null);
-        final Authenticator authenticator = new Authenticator(member::keys, config.anonymousGrants());
+        final Authenticator authenticator =
+            new Authenticator(member::keys, config.anonymousGrants(), config.isOpen(), tls != null);
         final Throttle throttle = new Throttle(member::clientLimits);
         server = new KafkaServer(config.address(), config.maxConnections(), apis, responseMemory, tls, session ->
         {
@@ -110,7 +113,7 @@ public final class KafkaGateway implements AutoCloseable
             parts.push(member.addMetrics(groups.transactionMetrics()::visit)::run);
             brokers.start();
             server.start();
-            warnIfExposed(node, config);
+            warnIfUnencrypted(node, config);
         }
         catch (final RuntimeException | Error ex)
         {
@@ -123,7 +126,8 @@ public final class KafkaGateway implements AutoCloseable
      * Starts a gateway. It does not wait for the cluster: clients that connect early wait instead.
      *
      * @throws IOException     if the address cannot be bound.
-     * @throws ConfigException if the member runs without named logs, or the TLS files cannot be used.
+     * @throws ConfigException if the member runs without named logs, the TLS files cannot be used, or anonymous
+     *     clients could reach the gateway over the network although neither it nor its member is declared open.
      */
     public static KafkaGateway start(final SynodNode node, final KafkaGatewayConfig config) throws IOException
     {
@@ -132,7 +136,22 @@ public final class KafkaGateway implements AutoCloseable
         {
             throw new ConfigException("the Kafka gateway needs named logs: start all members with namedLogs=true");
         }
+        checkExposure(node.localMember(), config);
         return new KafkaGateway(node, config);
+    }
+
+    private static void checkExposure(final LocalMember member, final KafkaGatewayConfig config)
+    {
+        final boolean restrictsClients = member.keys().isPresent() || config.anonymousGrants() != null ||
+            config.tls().map(PemFiles::authorities).isPresent();
+        final Optional<String> reason = new Exposure(member.keys().isPresent(), member.isOpen(), config.isOpen())
+            .reasonToAuthenticate(config.address());
+        if (reason.isPresent() && !restrictsClients)
+        {
+            throw new ConfigException("the Kafka gateway must authenticate its clients, because " + reason.get() +
+                ". Give the cluster credentials, or require client certificates with gateway.trustedCaFile, or let " +
+                "everyone read and delete all topics with kafka.open=true");
+        }
     }
 
     private <T extends AutoCloseable> T own(final T part)
@@ -147,15 +166,13 @@ public final class KafkaGateway implements AutoCloseable
             (config.tls().isPresent() ? "SSL" : "PLAINTEXT") + "://" + bootstrapServers();
     }
 
-    private static void warnIfExposed(final SynodNode node, final KafkaGatewayConfig config)
+    private static void warnIfUnencrypted(final SynodNode node, final KafkaGatewayConfig config)
     {
-        final boolean isOpen =
-            config.anonymousGrants() == null && node.localMember().keys().map(ClusterKeys::isOpen).orElse(true);
-        if (!config.address().getAddress().isLoopbackAddress() && (isOpen || config.tls().isEmpty()))
+        if (!config.address().getAddress().isLoopbackAddress() && config.tls().isEmpty() &&
+            node.localMember().keys().isPresent())
         {
-            BackgroundLog.warn("member " + node.config().memberId() + ": " + (isOpen ?
-                "the Kafka gateway does not authenticate its clients, so each can read and delete every topic" :
-                "the Kafka gateway does not use TLS, so its records and PLAIN passwords are not encrypted"));
+            BackgroundLog.warn("member " + node.config().memberId() + ": the Kafka gateway does not use TLS, so its " +
+                "records are not encrypted: set gateway.certFile and gateway.keyFile");
         }
     }
 

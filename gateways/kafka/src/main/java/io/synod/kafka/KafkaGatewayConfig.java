@@ -30,6 +30,7 @@ public final class KafkaGatewayConfig
     private boolean acceptsCompacted;
     private PemFiles tls;
     private ClientRights anonymousGrants;
+    private boolean isOpen;
 
     private KafkaGatewayConfig(final InetSocketAddress address)
     {
@@ -58,6 +59,7 @@ public final class KafkaGatewayConfig
         copy.acceptsCompacted = acceptsCompacted;
         copy.tls = tls;
         copy.anonymousGrants = anonymousGrants;
+        copy.isOpen = isOpen;
         change.accept(copy);
         return copy;
     }
@@ -148,7 +150,7 @@ public final class KafkaGatewayConfig
     }
 
     /**
-     * Sets what clients may do without authenticating. By default they may do nothing if the member has a key file,
+     * Sets what clients may do without authenticating. By default they may do nothing if the member has credentials,
      * and otherwise everything.
      *
      * @param grants separated by spaces, as in {@code "produce=clicks consume=news:readers"}.
@@ -158,6 +160,20 @@ public final class KafkaGatewayConfig
         final ClientRights parsed =
             SynodNode.gatewayTools().parseGrants(Objects.requireNonNull(grants, "grants must not be null"));
         return with(copy -> copy.anonymousGrants = parsed);
+    }
+
+    /**
+     * Sets whether clients may do everything without authenticating, although the member has credentials or the address
+     * is not loopback. The default is false. {@link #withAnonymousGrants} takes precedence.
+     */
+    public KafkaGatewayConfig withOpen(final boolean isEnabled)
+    {
+        return with(copy -> copy.isOpen = isEnabled);
+    }
+
+    boolean isOpen()
+    {
+        return isOpen;
     }
 
     /** See {@link #withAcceptCompacted}. */

@@ -2,14 +2,15 @@
 package io.synod.zookeeper;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.synod.node.SynodNode;
 import io.synod.spi.GatewayTools;
@@ -27,9 +28,14 @@ final class AdminServer implements AutoCloseable
     private static final String COMMANDS = "/commands";
     private static final String DIGEST = "digest ";
     private static final int OK = 200;
+    private static final String TEXT = "text/plain; charset=utf-8";
+    private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
     private static final long MAX_WAIT_SECONDS = 10;
 
+    private final Predicate<String> isKnownHost;
+    /** Whether only the superuser may see more than health and counts. */
+    private final boolean needsSuperuser;
     private final Reports reports;
     private final Digests digests;
     /** The connection thread, which owns the state that the reports read. */
@@ -37,16 +43,20 @@ final class AdminServer implements AutoCloseable
     private final GatewayTools.HttpServer server;
 
     AdminServer(
-        final InetSocketAddress address,
+        final GatewayConfig config,
+        final boolean needsSuperuser,
         final Reports reports,
         final Digests digests,
         final ScheduledExecutorService loop)
         throws IOException
     {
+        isKnownHost = SynodNode.gatewayTools().hostCheck(
+            Stream.concat(config.hosts.stream(), Stream.of(config.admin.getHostString())).toList());
+        this.needsSuperuser = needsSuperuser;
         this.digests = digests;
         this.reports = reports;
         this.loop = loop;
-        server = SynodNode.gatewayTools().servePages("synod-zookeeper-admin", address, this::reply);
+        server = SynodNode.gatewayTools().servePages("synod-zookeeper-admin", config.admin, this::reply);
     }
 
     int port()
@@ -54,7 +64,7 @@ final class AdminServer implements AutoCloseable
         return server.port();
     }
 
-    private Page reply(final String path, final String proof) throws IOException
+    private Page reply(final String path, final String host, final String proof) throws IOException
     {
         if (path.equals(COMMANDS) || path.equals(COMMANDS + "/"))
         {
@@ -62,15 +72,25 @@ final class AdminServer implements AutoCloseable
                 .map(name -> "<a href=\"" + COMMANDS + "/" + name + "\">" + name + "</a>\n<br/>\n")
                 .collect(Collectors.joining()));
         }
-        return path.startsWith(COMMANDS + "/") ? answer(path.substring(COMMANDS.length() + 1), proof) :
-            new Page(NOT_FOUND, "text/plain; charset=utf-8", "not found: see " + COMMANDS + "\n");
+        return path.startsWith(COMMANDS + "/") ? answer(path.substring(COMMANDS.length() + 1), host, proof) :
+            new Page(NOT_FOUND, TEXT, "not found: see " + COMMANDS + "\n");
     }
 
-    private Page answer(final String name, final String proof) throws IOException
+    private Page answer(final String name, final String host, final String proof) throws IOException
     {
         // HTTP servers decode headers as ISO 8859-1, so this restores the bytes that the caller sent.
         final List<Identity> caller = proof == null || !proof.startsWith(DIGEST) ? List.of() :
             digests.identitiesOf(proof.substring(DIGEST.length()).getBytes(StandardCharsets.ISO_8859_1));
+        if (!reports.isProbe(name) && !isKnownHost.test(host))
+        {
+            return new Page(FORBIDDEN, TEXT, "This command is not served under this host name, to prevent DNS " +
+                "rebinding. Use the IP address, or add the name to the option gateway.hosts.\n");
+        }
+        if (!reports.isProbe(name) && needsSuperuser && !caller.contains(Digests.SUPERUSER))
+        {
+            return new Page(FORBIDDEN, TEXT, "This command needs the superuser of zookeeper.superDigest: send the " +
+                "header 'Authorization: digest NAME:PASSWORD'.\n");
+        }
         try
         {
             final String json =

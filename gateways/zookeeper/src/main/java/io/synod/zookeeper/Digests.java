@@ -12,6 +12,8 @@ import io.synod.tree.Identity;
 /** Authenticates ZooKeeper's {@code digest} scheme: a user name and a password. */
 final class Digests
 {
+    static final Identity SUPERUSER = new Identity(Identity.SUPER, "");
+
     /** The superuser's digest, or null if there is none. Digests is not a record, whose toString() would print it. */
     private final String superDigest;
 
@@ -29,7 +31,7 @@ final class Digests
         final List<Identity> identities = new ArrayList<>();
         if (digest.equals(superDigest))
         {
-            identities.add(new Identity(Identity.SUPER, ""));
+            identities.add(SUPERUSER);
         }
         identities.add(new Identity("digest", digest));
         return identities;

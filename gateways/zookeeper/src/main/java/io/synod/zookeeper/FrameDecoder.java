@@ -34,7 +34,7 @@ final class FrameDecoder extends ByteToMessageDecoder
             return;
         }
         final int length = in.getInt(in.readerIndex());
-        if (!hasBegun && isWord(length))
+        if (!hasBegun && isWord(length) && !isHttp(in))
         {
             hasWord = true;
             out.add(in.readCharSequence(Integer.BYTES, StandardCharsets.US_ASCII).toString());
@@ -55,6 +55,12 @@ final class FrameDecoder extends ByteToMessageDecoder
             in.readBytes(frame);
             out.add(frame);
         }
+    }
+
+    /** A web page can choose a word as the method of a request, as in {@code crst / HTTP/1.1}. */
+    private static boolean isHttp(final ByteBuf in)
+    {
+        return in.indexOf(in.readerIndex(), in.writerIndex(), (byte)'/') >= 0;
     }
 
     private static boolean isWord(final int letters)

@@ -4,6 +4,8 @@ package io.synod.zookeeper;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Set;
+import java.util.function.Consumer;
 
 import org.agrona.concurrent.NanoClock;
 
@@ -23,33 +25,36 @@ public final class GatewayConfig
 
     final InetSocketAddress address;
     /** Null without TLS. */
-    final PemFiles tls;
-    final String superDigest;
+    PemFiles tls;
+    String superDigest;
+    boolean isOpen;
     /** Null if there is no admin server. */
-    final InetSocketAddress admin;
-    final int maxTimeoutMs;
-    final AllowedWords allowedWords;
-    final Duration containerCheck;
-    final NanoClock clock;
+    InetSocketAddress admin;
+    Set<String> hosts = Set.of();
+    int maxTimeoutMs = DEFAULT_MAX_TIMEOUT_MS;
+    AllowedWords allowedWords = AllowedWords.ALL;
+    Duration containerCheck = DEFAULT_CONTAINER_CHECK;
+    NanoClock clock = System::nanoTime;
 
-    private GatewayConfig(
-        final InetSocketAddress address,
-        final PemFiles tls,
-        final String superDigest,
-        final InetSocketAddress admin,
-        final int maxTimeoutMs,
-        final AllowedWords allowedWords,
-        final Duration containerCheck,
-        final NanoClock clock)
+    private GatewayConfig(final InetSocketAddress address)
     {
         this.address = address;
-        this.tls = tls;
-        this.superDigest = superDigest;
-        this.admin = admin;
-        this.maxTimeoutMs = maxTimeoutMs;
-        this.allowedWords = allowedWords;
-        this.containerCheck = containerCheck;
-        this.clock = clock;
+    }
+
+    private GatewayConfig with(final Consumer<GatewayConfig> change)
+    {
+        final GatewayConfig copy = new GatewayConfig(address);
+        copy.tls = tls;
+        copy.superDigest = superDigest;
+        copy.isOpen = isOpen;
+        copy.admin = admin;
+        copy.hosts = hosts;
+        copy.maxTimeoutMs = maxTimeoutMs;
+        copy.allowedWords = allowedWords;
+        copy.containerCheck = containerCheck;
+        copy.clock = clock;
+        change.accept(copy);
+        return copy;
     }
 
     /**
@@ -59,8 +64,7 @@ public final class GatewayConfig
      */
     public static GatewayConfig listen(final InetSocketAddress address)
     {
-        return new GatewayConfig(address, null, null, null, DEFAULT_MAX_TIMEOUT_MS, AllowedWords.ALL,
-            DEFAULT_CONTAINER_CHECK, System::nanoTime);
+        return new GatewayConfig(address);
     }
 
     /**
@@ -71,7 +75,7 @@ public final class GatewayConfig
      */
     public GatewayConfig withSuperDigest(final String digest)
     {
-        return new GatewayConfig(address, tls, digest, admin, maxTimeoutMs, allowedWords, containerCheck, clock);
+        return with(copy -> copy.superDigest = digest);
     }
 
     /**
@@ -82,19 +86,38 @@ public final class GatewayConfig
      */
     public GatewayConfig withTls(final PemFiles files)
     {
-        return new GatewayConfig(address, files, superDigest, admin, maxTimeoutMs, allowedWords, containerCheck, clock);
+        return with(copy -> copy.tls = files);
     }
 
     /**
-     * Enables the read-only HTTP commands of ZooKeeper's admin server. Anyone who can reach the address can run the
-     * commands that {@link #withAllowedWords} allows.
+     * Sets whether clients without a certificate are served although the cluster has credentials, or the address is not
+     * loopback. Only ACLs then restrict them. The default is false.
+     */
+    public GatewayConfig withOpen(final boolean isEnabled)
+    {
+        return with(copy -> copy.isOpen = isEnabled);
+    }
+
+    /**
+     * Sets further host names under which the admin server shows paths and connections. IP addresses, names without a
+     * dot and its own address are always accepted. Other names are refused, to prevent DNS rebinding.
+     *
+     * @param names as in {@code zk.example.com}; {@code *} allows all.
+     */
+    public GatewayConfig withHosts(final Set<String> names)
+    {
+        return with(copy -> copy.hosts = Set.copyOf(names));
+    }
+
+    /**
+     * Enables the read-only HTTP commands of ZooKeeper's admin server. At an address where the gateway would not serve
+     * anonymous clients, all commands but {@code ruok}, {@code isro}, {@code srvr} and {@code mntr} need the superuser.
      *
      * @param adminAddress the address, where port 0 selects a free port; null, the default, for no admin server.
      */
     public GatewayConfig withAdmin(final InetSocketAddress adminAddress)
     {
-        return new GatewayConfig(
-            address, tls, superDigest, adminAddress, maxTimeoutMs, allowedWords, containerCheck, clock);
+        return with(copy -> copy.admin = adminAddress);
     }
 
     /**
@@ -111,8 +134,7 @@ public final class GatewayConfig
             throw new ConfigException("the maximum session timeout must be from 4 seconds to 24 days, but is " +
                 timeout.toSeconds() + " seconds");
         }
-        return new GatewayConfig(
-            address, tls, superDigest, admin, (int)timeout.toMillis(), allowedWords, containerCheck, clock);
+        return with(copy -> copy.maxTimeoutMs = (int)timeout.toMillis());
     }
 
     /**
@@ -125,8 +147,7 @@ public final class GatewayConfig
      */
     public GatewayConfig withAllowedWords(final Collection<String> words)
     {
-        return new GatewayConfig(
-            address, tls, superDigest, admin, maxTimeoutMs, AllowedWords.of(words), containerCheck, clock);
+        return with(copy -> copy.allowedWords = AllowedWords.of(words));
     }
 
     /**
@@ -143,13 +164,12 @@ public final class GatewayConfig
             throw new ConfigException("the container check interval must be between 10 ms and 60 s, but is " +
                 interval.toMillis() + " ms");
         }
-        return new GatewayConfig(address, tls, superDigest, admin, maxTimeoutMs, allowedWords, interval, clock);
+        return with(copy -> copy.containerCheck = interval);
     }
 
     /** For tests: sets the clock that decides whether the members have been silent for too long. */
     GatewayConfig withClock(final NanoClock newClock)
     {
-        return new GatewayConfig(
-            address, tls, superDigest, admin, maxTimeoutMs, allowedWords, containerCheck, newClock);
+        return with(copy -> copy.clock = newClock);
     }
 }

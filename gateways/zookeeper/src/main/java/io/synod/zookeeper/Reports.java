@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -24,6 +25,8 @@ final class Reports
 
     /** ZooKeeper's error message for a server that is not serving. Health checks match this exact text. */
     static final String NOT_SERVING = "This ZooKeeper instance is not currently serving requests";
+
+    private static final Set<String> PROBES = Set.of("ruok", "isro", "srvr", "mntr");
 
     /**
      * One report, which may have several names. The first name is used in listings, and the last is the four-letter
@@ -77,6 +80,12 @@ final class Reports
     List<String> names()
     {
         return all.stream().map(report -> report.names().get(0)).toList();
+    }
+
+    /** Whether a command of the admin server shows only health and counts. */
+    boolean isProbe(final String name)
+    {
+        return all.stream().anyMatch(report -> report.names().contains(name) && PROBES.contains(report.word()));
     }
 
     /** Runs a command of the admin server. The answer has the command's name, and an error that is null on success. */

@@ -3,6 +3,7 @@ package io.synod.zookeeper;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -21,6 +22,7 @@ import io.synod.OrderedLog;
 import io.synod.ReplicatedStateMachine;
 import io.synod.connections.ConnectionThreads;
 import io.synod.connections.CurrentTls;
+import io.synod.connections.Exposure;
 import io.synod.machines.MachineLog;
 import io.synod.machines.MainMachine;
 import io.synod.node.LoopLog;
@@ -52,6 +54,9 @@ import io.synod.tree.TreeView;
  * Run a gateway on each member. To run a gateway in a process that has no member, use
  * {@link #start(GatewayConfig, SynodClient)}, which replicates the tree from the members. All gateways serve the same
  * tree, and a session can resume on any of them.
+ * <p>
+ * Clients need {@linkplain GatewayConfig#withTls certificates} if the cluster has credentials, or if the address is not
+ * loopback and the member is not open, unless {@link GatewayConfig#withOpen} is set.
  */
 public final class ZooKeeperGateway implements AutoCloseable
 {
@@ -139,12 +144,14 @@ public final class ZooKeeperGateway implements AutoCloseable
      *
      * @param node a node that runs the state machine from {@link #host}. It stays open when the gateway is closed.
      * @param tree that node's tree.
-     * @throws IOException if the address cannot be bound.
+     * @throws IOException     if the address cannot be bound.
+     * @throws ConfigException if clients need certificates, but none are required.
      */
     public static ZooKeeperGateway start(final GatewayConfig config, final SynodNode node, final TreeMachine tree)
         throws IOException
     {
-        return new ZooKeeperGateway(config, node, tree).listen(config);
+        final Exposure exposure = checkExposure(config, node, node.localMember().isOpen());
+        return new ZooKeeperGateway(config, node, tree).listen(config, exposure);
     }
 
     /**
@@ -154,18 +161,35 @@ public final class ZooKeeperGateway implements AutoCloseable
      * @param members a client of a cluster that runs the state machine from {@link #host}. If it has credentials, they
      *     must grant {@code read} and {@code append}, not restricted to a prefix. It stays open when the gateway is
      *     closed.
-     * @throws IOException if the address cannot be bound.
+     * @throws IOException     if the address cannot be bound.
+     * @throws ConfigException if clients need certificates, but none are required.
      */
     public static ZooKeeperGateway start(final GatewayConfig config, final SynodClient members) throws IOException
     {
-        return new ZooKeeperGateway(config, members).listen(config);
+        final Exposure exposure = checkExposure(config, members, false);
+        return new ZooKeeperGateway(config, members).listen(config, exposure);
     }
 
-    private ZooKeeperGateway listen(final GatewayConfig config) throws IOException
+    /** Only a certificate keeps a client out. ZooKeeper's other identities matter only to the ACLs of single nodes. */
+    private static Exposure checkExposure(final GatewayConfig config, final OrderedLog log, final boolean isMemberOpen)
+    {
+        final Exposure exposure =
+            new Exposure(SynodNode.gatewayTools().mayHaveCredentials(log), isMemberOpen, config.isOpen);
+        final Optional<String> reason = exposure.reasonToAuthenticate(config.address);
+        if (reason.isPresent() && (config.tls == null || config.tls.authorities() == null))
+        {
+            throw new ConfigException("the ZooKeeper gateway must authenticate its clients, because " + reason.get() +
+                ". Require client certificates with gateway.certFile, gateway.keyFile and gateway.trustedCaFile, or " +
+                "admit everyone with zookeeper.open=true");
+        }
+        return exposure;
+    }
+
+    private ZooKeeperGateway listen(final GatewayConfig config, final Exposure exposure) throws IOException
     {
         try
         {
-            bind(config);
+            bind(config, exposure);
             return this;
         }
         catch (final IOException | RuntimeException ex)
@@ -175,7 +199,7 @@ public final class ZooKeeperGateway implements AutoCloseable
         }
     }
 
-    private void bind(final GatewayConfig config) throws IOException
+    private void bind(final GatewayConfig config, final Exposure exposure) throws IOException
     {
         final Supplier<SslContext> tls =
             config.tls == null ? null : new CurrentTls(config.tls, UnaryOperator.identity());
@@ -212,15 +236,17 @@ public final class ZooKeeperGateway implements AutoCloseable
         }
         if (config.admin != null)
         {
-            openAdmin(config.admin, reports);
+            openAdmin(config, exposure, reports);
         }
     }
 
-    private void openAdmin(final InetSocketAddress address, final Reports reports)
+    private void openAdmin(final GatewayConfig config, final Exposure exposure, final Reports reports)
     {
+        final InetSocketAddress address = config.admin;
         try
         {
-            admin = new AdminServer(address, reports, clients.digests, loop);
+            admin = new AdminServer(
+                config, exposure.reasonToAuthenticate(address).isPresent(), reports, clients.digests, loop);
         }
         catch (final IOException ex)
         {

@@ -130,7 +130,7 @@ final class ReleasedTreeTest
         final TreeMachine tree = new TreeMachine();
         final SynodNode node = own(member.stateMachine(ZooKeeperGateway.host(tree)).start());
         final GatewayConfig config = GatewayConfig.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-            .withSuperDigest(SynodServer.SUPER_DIGEST).withClock(() -> 1);
+            .withSuperDigest(SynodServer.SUPER_DIGEST).withClock(() -> 1).withOpen(true);
         return own(ZooKeeperGateway.start(config, node, tree)).port();
     }
 

@@ -124,7 +124,7 @@ class ZooKeeperLauncherTest
         KeyFile.write(keys, Keys.create());
         start("zookeeper", "--id", "0", "--dir", directory.resolve("member").toString(), "--keys", keys.toString(),
             "--config", writeOptions("retention.age=600min"), "--listen", "127.0.0.1:0",
-            "--max-session-timeout", "90s");
+            "--max-session-timeout", "90s", "--set", "zookeeper.open=true");
         final String first = out().readLine();
         assertTrue(first.startsWith("synod zookeeper: listening on 127.0.0.1:"), first);
         try (WireClient client = new WireClient(ServerProcess.awaitServing(portIn(first)), 100_000, 0, new byte[16], 0))
@@ -152,8 +152,8 @@ class ZooKeeperLauncherTest
     @Test
     void aNodeHasASuperDigest() throws Exception
     {
-        start("node", "--config", writeOptions(), "--zookeeper", "127.0.0.1:0", "--super-digest",
-            SynodServer.SUPER_DIGEST);
+        start("node", "--config", writeOptions("zookeeper.superDigest=" + SynodServer.SUPER_DIGEST),
+            "--zookeeper", "127.0.0.1:0");
         final int port = portIn(awaitLine(out(), "ZooKeeper's clients connect to"));
         try (WireClient client = new WireClient(ServerProcess.awaitServing(port)))
         {

@@ -45,7 +45,11 @@ public final class GatewayOptions
     public static final Option<List<String>> ETCD_CORS = add(Option.of("etcd.cors",
         OptionType.list("`origin,...` or `*`"),
         "Web origins whose scripts may call the gateway.")
-        .byDefault(List.of("*")));
+        .byDefault("none", values -> List.of()));
+    public static final Option<String> ETCD_ROOT_PASSWORD = add(Option.of("etcd.rootPassword", OptionType.text("text"),
+        "If etcd authentication is disabled at startup, enables it, with this password for the user `root`.")
+        .byDefault("`$SYNOD_ETCD_ROOT_PASSWORD`", values -> System.getenv("SYNOD_ETCD_ROOT_PASSWORD")).secret());
+    public static final Option<Boolean> ETCD_OPEN = add(open("etcd"));
 
     public static final Option<String> ZOOKEEPER_LISTEN = add(Option.of("zookeeper.listen", ADDRESS,
         "Enables the ZooKeeper gateway at this TCP address."));
@@ -54,6 +58,7 @@ public final class GatewayOptions
     public static final Option<String> ZOOKEEPER_SUPER_DIGEST = add(Option.of("zookeeper.superDigest",
         OptionType.text("`name:hash`"),
         "The digest identity that passes every ACL check.")
+        .byDefault("`$SYNOD_ZOOKEEPER_SUPER_DIGEST`", values -> System.getenv("SYNOD_ZOOKEEPER_SUPER_DIGEST"))
         .secret());
     public static final Option<Long> ZOOKEEPER_MAX_SESSION_TIMEOUT = add(
         Option.of("zookeeper.maxSessionTimeout", DURATION,
@@ -67,6 +72,7 @@ public final class GatewayOptions
         Option.of("zookeeper.containerCheckInterval", DURATION,
         "How often empty containers and expired TTL nodes are deleted. The shortest value of all gateways applies.")
         .byDefault(TimeUnit.MINUTES.toNanos(1)).range("10ms", "1min"));
+    public static final Option<Boolean> ZOOKEEPER_OPEN = add(open("zookeeper"));
 
     public static final Option<String> KAFKA_LISTEN = add(Option.of("kafka.listen", ADDRESS,
         "Enables the Kafka gateway at this TCP address, and sets `namedLogs=true`."));
@@ -86,7 +92,7 @@ public final class GatewayOptions
     public static final Option<Grants> KAFKA_ANONYMOUS_GRANTS = add(Option.of("kafka.anonymousGrants",
         new OptionType<>("grants, separated by spaces", GatewayOptions::parseGrants, Grants::toString),
         "What clients may do without authenticating.")
-        .byDefault("nothing with a key file, otherwise everything", values -> null));
+        .byDefault("nothing with credentials, otherwise everything", values -> null));
     public static final Option<Integer> KAFKA_MAX_CONNECTIONS = add(Option.of("kafka.maxConnections", COUNT,
         "Open connections of this gateway. Further ones are closed immediately.")
         .byDefault(4096).range("1", "1048576"));
@@ -96,6 +102,7 @@ public final class GatewayOptions
     public static final Option<Long> KAFKA_OFFSET_RETENTION = add(Option.of("kafka.offsetRetention", DURATION,
         "Deletes a Kafka group and its offsets when it has had neither members nor commits for this long.")
         .range("1s", "3660d"));
+    public static final Option<Boolean> KAFKA_OPEN = add(open("kafka"));
 
     public static final Option<Path> CERT_FILE = add(Option.of("gateway.certFile", PATH,
         "PEM certificate. Enables TLS on the gateways."));
@@ -106,6 +113,11 @@ public final class GatewayOptions
     public static final Option<Boolean> CLIENT_CERT_AUTH = add(Option.of("gateway.clientCertAuth", BOOLEAN,
         "The common name of a client certificate is the etcd user. Needs `gateway.trustedCaFile`.")
         .byDefault(false));
+    public static final Option<List<String>> HOSTS = add(Option.of("gateway.hosts",
+        OptionType.list("`name,...` or `*`"),
+        "Further host names for etcd's JSON API without TLS, and for ZooKeeper's admin server. IP addresses, names " +
+        "without a dot and the listening address are always accepted.")
+        .byDefault("none", values -> List.of()));
 
     private GatewayOptions()
     {
@@ -115,6 +127,13 @@ public final class GatewayOptions
     {
         ALL.add(option);
         return option;
+    }
+
+    private static Option<Boolean> open(final String gateway)
+    {
+        return Option.of(gateway + ".open", BOOLEAN,
+            "Serves anonymous clients although the cluster has credentials, or the address is not loopback.")
+            .byDefault(false);
     }
 
     /** All options, in the order of the manual. */

@@ -55,8 +55,14 @@ public abstract class GatewayCommand extends ToolCommand implements ServiceComma
         names = "--dir",
         paramLabel = "DIR",
         description = "Where the member stores its data. Default, without --members: a temporary directory that is " +
-            "deleted at exit.")
+            "deleted at exit, which only a gateway on loopback may use.")
     private Path directory;
+
+    @Option(
+        names = "--open",
+        description = "Serves anonymous clients on the network. With --id, this sets the member's option open. " +
+            "Otherwise it also applies if the cluster has credentials.")
+    private boolean isOpen;
 
     @Option(names = "--service", description = HELP)
     private boolean isService;
@@ -94,7 +100,8 @@ public abstract class GatewayCommand extends ToolCommand implements ServiceComma
 
     private OptionValues applyAllFlags(final OptionValues given)
     {
-        final OptionValues values = applyFlags(gatewayFlags.applyTo(given));
+        final OptionValues flagged = applyFlags(gatewayFlags.applyTo(given));
+        final OptionValues values = isOpen && id == null ? flagged.with(kind.open, "--open", true) : flagged;
         return values.isSet(kind.listen) ? values : values.with(kind.listen, "--listen", kind.usualAddress);
     }
 
@@ -137,13 +144,19 @@ public abstract class GatewayCommand extends ToolCommand implements ServiceComma
                 (given.isEmpty() || !commandLine().getParseResult().hasMatchedOption("--set")))
             {
                 trial = readTrial(ofGateways);
-                warnIgnored("without --members, by the cluster of one", "--keys", "--cluster-name", "--response-host");
+                requireDurableUnlessLocal(trial);
+                warnIgnored("without --members, by the cluster of one", "--cluster-name", "--response-host");
                 return trial;
             }
             if (id != null)
             {
                 warnIgnored("with --id: it is for clients", "--response-host");
-                return ServerOptions.ofMember(cluster.toMember(id, directory), GatewayCommand.this::applyAllFlags);
+                final Properties member = cluster.toMember(id, directory);
+                if (isOpen)
+                {
+                    member.setProperty("open", "true");
+                }
+                return ServerOptions.ofMember(member, GatewayCommand.this::applyAllFlags);
             }
             if (directory != null)
             {
@@ -166,10 +179,27 @@ public abstract class GatewayCommand extends ToolCommand implements ServiceComma
                 throw new ConfigException("--id=" + id + " needs --members, as in " +
                     "--members 0=127.0.0.1:20110,1=127.0.0.1:20120,2=127.0.0.1:20130");
             }
+            if (commandLine().getParseResult().hasMatchedOption("--keys"))
+            {
+                throw new ConfigException("--keys needs --members: to run one member with credentials, add " +
+                    "--id 0 --members 0=127.0.0.1:20110 --dir data");
+            }
             temporary = directory == null ? makeTemporary() : null;
             options.putAll(Map.of("memberId", "0", "members", FreePorts.members(1), "logLevel", "warning",
                 "dataDirectory", (directory == null ? temporary.resolve("0") : directory).toString()));
             return ServerOptions.ofMember(options, GatewayCommand.this::applyAllFlags);
+        }
+
+        private void requireDurableUnlessLocal(final ServerOptions options)
+        {
+            for (final GatewayKind each : options.kinds())
+            {
+                if (temporary != null && !each.address(options.gateways()).getAddress().isLoopbackAddress())
+                {
+                    throw new ConfigException(each.setting(options.gateways()) + " is not a loopback address, and " +
+                        "the clients' data would be deleted at exit: name a directory with --dir");
+                }
+            }
         }
 
         private Path makeTemporary()

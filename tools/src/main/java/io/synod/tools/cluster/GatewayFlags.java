@@ -37,7 +37,7 @@ public final class GatewayFlags
         names = "--cors",
         paramLabel = "ORIGIN",
         split = ",",
-        description = "Web origins whose scripts may call the etcd gateway, as in http://app:8080. Default: *, any.")
+        description = "Web origins whose scripts may call the etcd gateway, as in http://app:8080. Default: none.")
     private List<String> origins;
 
     OptionValues applyTo(final OptionValues given)

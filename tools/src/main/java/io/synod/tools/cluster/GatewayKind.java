@@ -18,9 +18,10 @@ import io.synod.tools.cli.GatewayOptions;
  */
 public enum GatewayKind
 {
-    KAFKA("Kafka", GatewayOptions.KAFKA_LISTEN, "127.0.0.1:9092", "named logs"),
-    ETCD("etcd", GatewayOptions.ETCD_LISTEN, "127.0.0.1:2379", "key-value store"),
-    ZOOKEEPER("ZooKeeper", GatewayOptions.ZOOKEEPER_LISTEN, "127.0.0.1:2181", "ZooKeeper tree");
+    KAFKA("Kafka", GatewayOptions.KAFKA_LISTEN, GatewayOptions.KAFKA_OPEN, "127.0.0.1:9092", "named logs"),
+    ETCD("etcd", GatewayOptions.ETCD_LISTEN, GatewayOptions.ETCD_OPEN, "127.0.0.1:2379", "key-value store"),
+    ZOOKEEPER("ZooKeeper", GatewayOptions.ZOOKEEPER_LISTEN, GatewayOptions.ZOOKEEPER_OPEN, "127.0.0.1:2181",
+        "ZooKeeper tree");
 
     final String product;
     final String usualAddress;
@@ -28,9 +29,17 @@ public enum GatewayKind
     final String state;
     @SuppressWarnings("ImmutableEnumChecker") // An Option never changes once it is declared.
     final Option<String> listen;
+    @SuppressWarnings("ImmutableEnumChecker")
+    final Option<Boolean> open;
 
-    GatewayKind(final String product, final Option<String> listen, final String usualAddress, final String state)
+    GatewayKind(
+        final String product,
+        final Option<String> listen,
+        final Option<Boolean> open,
+        final String usualAddress,
+        final String state)
     {
+        this.open = open;
         this.product = product;
         this.listen = listen;
         this.usualAddress = usualAddress;

@@ -141,13 +141,6 @@ public final class NodeCommand extends ToolCommand implements ServiceCommand
     private Long zookeeperMaxTimeoutNs;
 
     @Option(
-        names = "--super-digest",
-        paramLabel = "NAME:HASH",
-        description = "With --zookeeper: the digest identity that passes every ACL check. Other local users can see " +
-            "a command line, so prefer zookeeper.superDigest in the options file. Default: none.")
-    private String superDigest;
-
-    @Option(
         names = "--kafka",
         paramLabel = "HOST:PORT",
         description = "Serves Kafka clients at this TCP address, and enables named logs. Members without it need " +
@@ -201,7 +194,7 @@ public final class NodeCommand extends ToolCommand implements ServiceCommand
         final List<GatewayKind> kinds = options.kinds();
         requireGateway(kinds.contains(GatewayKind.ETCD), "--etcd 127.0.0.1:2379", "--client-urls");
         requireGateway(kinds.contains(GatewayKind.ZOOKEEPER), "--zookeeper 127.0.0.1:2181",
-            "--zookeeper-admin", "--zookeeper-max-session-timeout", "--super-digest");
+            "--zookeeper-admin", "--zookeeper-max-session-timeout");
         requireGateway(kinds.contains(GatewayKind.KAFKA), "--kafka 127.0.0.1:9092", "--kafka-advertise");
         requireGateway(!kinds.isEmpty(), "--etcd 127.0.0.1:2379, --zookeeper 127.0.0.1:2181 or --kafka 127.0.0.1:9092",
             "--cert-file", "--key-file", "--trusted-ca-file", "--client-cert-auth");
@@ -248,7 +241,6 @@ public final class NodeCommand extends ToolCommand implements ServiceCommand
             kafkaAdvertised == null ? null : GatewayOptions.parseUnresolved("--kafka-advertise", kafkaAdvertised));
         values = with(values, GatewayOptions.ZOOKEEPER_LISTEN, "--zookeeper", zookeeper);
         values = with(values, GatewayOptions.ZOOKEEPER_ADMIN, "--zookeeper-admin", zookeeperAdmin);
-        values = with(values, GatewayOptions.ZOOKEEPER_SUPER_DIGEST, "--super-digest", superDigest);
         return with(values, GatewayOptions.ZOOKEEPER_MAX_SESSION_TIMEOUT, "--zookeeper-max-session-timeout",
             zookeeperMaxTimeoutNs);
     }

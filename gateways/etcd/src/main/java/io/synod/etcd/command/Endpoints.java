@@ -43,7 +43,8 @@ final class Endpoints
     {
         if (ErrorTexts.lacksUser(ex))
         {
-            return command.printError("authentication is enabled at " + endpoint + ": add --user NAME:PASSWORD");
+            return command.printError("authentication is enabled at " + endpoint + ": set the environment variable " +
+                Login.VARIABLE + " to NAME:PASSWORD");
         }
         // getCause() is null if a gateway sent the error, and is set after a transport failure.
         final Throwable cause = ex.getStatus().getCause();

@@ -52,7 +52,12 @@ public final class EtcdMemberGateway implements MemberGateway
     {
         GRPC_LOGGER.setLevel(Level.SEVERE);
         clientUrls = options.get(GatewayOptions.ETCD_CLIENT_URLS);
-        config = GatewayConfig.listen(address).withOrigins(Set.copyOf(options.get(GatewayOptions.ETCD_CORS)));
+        config = GatewayConfig.listen(address).withOrigins(Set.copyOf(options.get(GatewayOptions.ETCD_CORS)))
+            .withHosts(Set.copyOf(options.get(GatewayOptions.HOSTS))).withOpen(options.get(GatewayOptions.ETCD_OPEN));
+        if (options.get(GatewayOptions.ETCD_ROOT_PASSWORD) != null)
+        {
+            config = config.withRootPassword(options.get(GatewayOptions.ETCD_ROOT_PASSWORD));
+        }
         if (GatewayOptions.usesTls(options))
         {
             config = config.withTls(new Tls(options.get(GatewayOptions.CERT_FILE), options.get(GatewayOptions.KEY_FILE),

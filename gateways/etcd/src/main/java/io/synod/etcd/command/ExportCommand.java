@@ -19,13 +19,13 @@ import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import io.synod.etcd.snapshot.EtcdSnapshot;
 import io.synod.etcd.snapshot.EtcdUsers;
 import io.synod.protocol.ConfigException;
+import io.synod.support.PrivateFiles;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.Mistakes;
 import io.synod.tools.cli.ToolCommand;
@@ -39,6 +39,8 @@ import io.synod.tools.cli.ToolCommand;
     },
     footer = {
         "",
+        Login.HELP,
+        "",
         "Example:",
         "  synod etcd export synod.snapshot --endpoint 127.0.0.1:2379",
         "  ETCDCTL_API=3 etcdctl snapshot restore synod.snapshot --data-dir NEW",
@@ -48,7 +50,7 @@ import io.synod.tools.cli.ToolCommand;
     })
 final class ExportCommand extends ToolCommand implements Callable<Integer>
 {
-    @Parameters(paramLabel = "FILE", description = "The file to write. An existing file is replaced.")
+    @Parameters(paramLabel = "FILE", description = "The file to write, for its owner only. It replaces any other.")
     private Path file;
 
     @Option(
@@ -56,9 +58,6 @@ final class ExportCommand extends ToolCommand implements Callable<Integer>
         paramLabel = "HOST:PORT",
         description = "A gateway without TLS. Default: 127.0.0.1:2379.")
     private String endpoint = "127.0.0.1:2379";
-
-    @Mixin
-    private UserOption user = new UserOption();
 
     @Override
     public Integer call()
@@ -77,7 +76,7 @@ final class ExportCommand extends ToolCommand implements Callable<Integer>
         final ManagedChannel channel = Endpoints.connect(endpoint);
         try
         {
-            save(user.signIn(channel), part);
+            save(Login.signIn(channel), part);
             EtcdSnapshot.checkHash(part);
             final List<String> lockedOut = EtcdUsers.read(part).withoutBcrypt();
             Files.move(part, file, StandardCopyOption.REPLACE_EXISTING);
@@ -108,7 +107,7 @@ final class ExportCommand extends ToolCommand implements Callable<Integer>
         // Probe the gateway with a deadline first, because the snapshot call has none.
         MaintenanceGrpc.newBlockingStub(channel).withDeadlineAfter(Endpoints.CALL_SECONDS, TimeUnit.SECONDS)
             .status(StatusRequest.getDefaultInstance());
-        try (OutputStream out = Files.newOutputStream(part))
+        try (OutputStream out = Files.newOutputStream(PrivateFiles.recreateFile(part)))
         {
             final Iterator<SnapshotResponse> pieces =
                 MaintenanceGrpc.newBlockingStub(channel).snapshot(SnapshotRequest.getDefaultInstance());

@@ -26,7 +26,6 @@ import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -47,6 +46,8 @@ import io.synod.tools.cli.ToolCommand;
             "before the first key is written."
     },
     footer = {
+        "",
+        Login.HELP,
         "",
         "Example:",
         "  ETCDCTL_API=3 etcdctl --endpoints OLD:2379 snapshot save etcd.snapshot",
@@ -75,9 +76,6 @@ final class ImportCommand extends ToolCommand implements Callable<Integer>
             "then read and write all keys.")
     private boolean isWithoutUsers;
 
-    @Mixin
-    private UserOption user = new UserOption();
-
     private boolean hasCopied;
 
     @Override
@@ -88,7 +86,7 @@ final class ImportCommand extends ToolCommand implements Callable<Integer>
         {
             final EtcdSnapshot found = EtcdSnapshot.read(snapshot);
             final EtcdUsers users = isWithoutUsers ? EtcdUsers.NONE : EtcdUsers.read(snapshot);
-            final Channel signedIn = user.signIn(channel);
+            final Channel signedIn = Login.signIn(channel);
             checkIsEmpty(signedIn);
             new UserImport(signedIn, endpoint).copyBefore(users, to -> copy(found, to));
             out().println("synod etcd import: " + found.keys().size() + " keys and " +

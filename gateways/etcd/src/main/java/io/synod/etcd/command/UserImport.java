@@ -60,7 +60,7 @@ record UserImport(Channel channel, String endpoint)
         auth(channel).userAdd(AuthUserAddRequest.newBuilder().setName(name).setPassword(password).build());
         grant(name, "root");
         auth(channel).authEnable(AuthEnableRequest.getDefaultInstance());
-        final Channel asRoot = UserOption.signIn(channel, name, password);
+        final Channel asRoot = Login.signIn(channel, name, password);
         copyKeys.accept(asRoot);
         auth(asRoot).userDelete(AuthUserDeleteRequest.newBuilder().setName(name).build());
     }

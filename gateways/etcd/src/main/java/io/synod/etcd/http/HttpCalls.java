@@ -53,14 +53,14 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest>
     /** What all HTTP connections of a gateway share. The constructor of {@link SharedPort} describes these values. */
     record Backend(
         Channel services, Routes routes, String version, Supplier<CompletableFuture<String>> metrics,
-        HealthChecks health, Set<String> origins)
+        HealthChecks health, WebAccess web)
     {
     }
 
     private final Backend backend;
     private final Set<ClientCallStreamObserver<Message>> calls = ConcurrentHashMap.newKeySet();
     private boolean isKeptAlive;
-    /** The CORS origin to allow in the response; null if the request's origin is not allowed. */
+    /** The CORS origin to allow in the response; null if the request has none, or it is not allowed. */
     private String origin;
 
     HttpCalls(final Backend backend)
@@ -73,8 +73,13 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest>
     {
         isKeptAlive = HttpUtil.isKeepAlive(request);
         final String requestOrigin = request.headers().get(HttpHeaderNames.ORIGIN);
-        origin = backend.origins.contains("*") ? "*" :
-            requestOrigin != null && backend.origins.contains(requestOrigin) ? requestOrigin : null;
+        origin = backend.web.allowsOrigin(requestOrigin) ? requestOrigin : null;
+        if (requestOrigin != null && origin == null)
+        {
+            answer(context, HttpResponseStatus.FORBIDDEN, TEXT,
+                "Web pages of this origin may not use the gateway. Add the origin to the option etcd.cors.\n");
+            return;
+        }
         if (HttpMethod.OPTIONS.equals(request.method()))
         {
             answer(context, HttpResponseStatus.OK, TEXT, "");
@@ -100,6 +105,18 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest>
         {
             backend.metrics.get().thenAccept(text -> answer(context, HttpResponseStatus.OK, MetricsPage.TYPE, text))
                 .exceptionally(ex -> null);
+            return;
+        }
+        serveApi(context, request, path);
+    }
+
+    /** Unlike the probes and metrics, which are fetched under many names, the API needs a known Host. */
+    private void serveApi(final ChannelHandlerContext context, final FullHttpRequest request, final String path)
+    {
+        if (!backend.web.isKnownHost().test(request.headers().get(HttpHeaderNames.HOST)))
+        {
+            answer(context, HttpResponseStatus.FORBIDDEN, TEXT, "The API is not served under this host name, to " +
+                "prevent DNS rebinding. Use the IP address, or add the name to the option gateway.hosts.\n");
             return;
         }
         final MethodDescriptor<Message, Message> method = backend.routes.methodOf(path);

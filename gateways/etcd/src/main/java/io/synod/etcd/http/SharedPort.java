@@ -2,7 +2,6 @@
 package io.synod.etcd.http;
 
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -53,7 +52,6 @@ public final class SharedPort implements InternalProtocolNegotiator.ProtocolNego
      * @param version  the etcd version for {@code /version}.
      * @param metrics  supplies the body of {@code /metrics}.
      * @param isFull   whether the {@code NOSPACE} alarm is active. {@code /health} reports it to any caller.
-     * @param origins  the allowed CORS origins; {@code *} allows all.
      */
     public SharedPort(
         final Supplier<SslContext> tls,
@@ -62,11 +60,11 @@ public final class SharedPort implements InternalProtocolNegotiator.ProtocolNego
         final String version,
         final Supplier<CompletableFuture<String>> metrics,
         final Supplier<CompletableFuture<Boolean>> isFull,
-        final Set<String> origins)
+        final WebAccess web)
     {
         this.tls = tls;
         backend = new HttpCalls.Backend(
-            channel, new Routes(services), version, metrics, new HealthChecks(channel, isFull), origins);
+            channel, new Routes(services), version, metrics, new HealthChecks(channel, isFull), web);
     }
 
     /** Returns the credentials that install this negotiator in a gRPC server. */

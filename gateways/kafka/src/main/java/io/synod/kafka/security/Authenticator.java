@@ -39,8 +39,8 @@ import io.synod.support.Daemon;
  */
 public final class Authenticator implements AutoCloseable
 {
-    private static final List<String> MECHANISMS = List.of(
-        ScramMechanism.SCRAM_SHA_256.mechanismName(), ScramMechanism.SCRAM_SHA_512.mechanismName(), Plain.NAME);
+    private static final String SHA_256 = ScramMechanism.SCRAM_SHA_256.mechanismName();
+    private static final String SHA_512 = ScramMechanism.SCRAM_SHA_512.mechanismName();
     private static final long STACK_BYTES = 8 << 20;
     private static final long CHECK_MS = 250;
     private static final long LOGIN_NS = TimeUnit.SECONDS.toNanos(20);
@@ -62,6 +62,8 @@ public final class Authenticator implements AutoCloseable
 
     private final Supplier<Optional<ClusterKeys>> keys;
     private final Access anonymous;
+    private final boolean isOpen;
+    private final List<String> mechanisms;
     private final Map<Session, Client> clients = new ConcurrentHashMap<>();
     /**
      * Runs the SASL exchanges. SCRAM takes milliseconds of CPU per attempt, and must not delay other requests or the
@@ -79,11 +81,17 @@ public final class Authenticator implements AutoCloseable
     /**
      * Creates an authenticator. No thread is started until {@link #addTo} is called.
      *
-     * @param keys      returns the member's current keys, without blocking.
-     * @param anonymous the grants of clients that do not authenticate; null for the default.
+     * @param keys        returns the member's current keys, without blocking.
+     * @param anonymous   the grants of clients that do not authenticate; null for the default.
+     * @param isOpen      whether that default is everything, even with keys.
+     * @param isEncrypted whether the connections use TLS. Only then is PLAIN offered, which sends the password.
      */
-    public Authenticator(final Supplier<Optional<ClusterKeys>> keys, final ClientRights anonymous)
+    public Authenticator(
+        final Supplier<Optional<ClusterKeys>> keys, final ClientRights anonymous, final boolean isOpen,
+        final boolean isEncrypted)
     {
+        this.isOpen = isOpen;
+        mechanisms = isEncrypted ? List.of(SHA_256, SHA_512, Plain.NAME) : List.of(SHA_256, SHA_512);
         this.keys = keys;
         this.anonymous = anonymous == null ? null : new GrantedAccess(anonymous);
     }
@@ -119,7 +127,7 @@ public final class Authenticator implements AutoCloseable
         {
             return anonymous;
         }
-        return current == null || current.isOpen() ? Access.ALL : Access.NONE;
+        return isOpen || current == null || current.isOpen() ? Access.ALL : Access.NONE;
     }
 
     private SaslHandshakeResponseData handshake(final Request<SaslHandshakeRequestData> request)
@@ -136,15 +144,15 @@ public final class Authenticator implements AutoCloseable
         // A client that fails to authenticate must not continue anonymously.
         request.session().access(Access.NONE);
         final String name = request.data().mechanism();
-        if (!MECHANISMS.contains(name))
+        if (!mechanisms.contains(name))
         {
             client.deadlineNs = System.nanoTime() + LINGER_NS;
-            return response.setMechanisms(MECHANISMS).setErrorCode(Errors.UNSUPPORTED_SASL_MECHANISM.code());
+            return response.setMechanisms(mechanisms).setErrorCode(Errors.UNSUPPORTED_SASL_MECHANISM.code());
         }
         client.mechanism = Plain.NAME.equals(name) ?
             new Plain(this::find) : new Scram(ScramMechanism.forMechanismName(name), this::find);
         request.session().sendsBareTokens(request.version() == 0);
-        return response.setMechanisms(MECHANISMS);
+        return response.setMechanisms(mechanisms);
     }
 
     private Optional<Login> find(final String user)

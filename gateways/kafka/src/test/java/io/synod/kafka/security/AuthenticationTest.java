@@ -9,10 +9,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ExecutionException;
 import java.util.function.UnaryOperator;
+
+import javax.security.sasl.SaslException;
 
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
@@ -25,11 +26,6 @@ import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
 import org.apache.kafka.common.message.SaslHandshakeResponseData;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.security.scram.internals.ScramFormatter;
-import org.apache.kafka.common.security.scram.internals.ScramMechanism;
-import org.apache.kafka.common.security.scram.internals.ScramMessages.ClientFinalMessage;
-import org.apache.kafka.common.security.scram.internals.ScramMessages.ClientFirstMessage;
-import org.apache.kafka.common.security.scram.internals.ScramMessages.ServerFirstMessage;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -47,8 +43,11 @@ import io.synod.transport.keys.Grants;
 import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.SaslLogin;
 
+import static io.synod.kafka.security.SecuredCluster.SCRAM;
 import static io.synod.kafka.security.SecuredCluster.authenticate;
+import static io.synod.kafka.security.SecuredCluster.firstToken;
 import static io.synod.kafka.security.SecuredCluster.handshake;
+import static io.synod.kafka.security.SecuredCluster.lastToken;
 import static io.synod.kafka.security.SecuredCluster.plainToken;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -131,7 +130,7 @@ final class AuthenticationTest
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"})
+    @ValueSource(strings = {"SCRAM-SHA-256", "SCRAM-SHA-512"})
     void theJavaClientAuthenticatesWithALongUserNameAndOnlyItsPassword(final String mechanism) throws Exception
     {
         final SaslLogin login = cluster.login("n".repeat(40), "produce=orders read=" + "a".repeat(180) + " read=" +
@@ -147,29 +146,51 @@ final class AuthenticationTest
     void servesEveryVersionOfTheSaslRequests() throws Exception
     {
         final SaslLogin login = cluster.login("any", EVERYTHING);
-        final byte[] token = plainToken(login.user(), login.password());
         for (int version = 0; version <= 2; version++)
         {
             final RawKafka client = kafka.raw(0);
-            assertEquals(List.of("SCRAM-SHA-256", "SCRAM-SHA-512", "PLAIN"),
-                handshake(client, "PLAIN", 1).mechanisms());
+            assertEquals(0, handshake(client, SCRAM, 1).errorCode());
+            final byte[] token = lastToken(
+                login, authenticate(client, firstToken(login), version).authBytes(), UnaryOperator.identity());
             assertEquals(0, authenticate(client, token, version).errorCode());
             assertEquals(Errors.ILLEGAL_SASL_STATE.code(), authenticate(client, token, version).errorCode());
-            assertEquals(Errors.ILLEGAL_SASL_STATE.code(), handshake(client, "PLAIN", 1).errorCode());
+            assertEquals(Errors.ILLEGAL_SASL_STATE.code(), handshake(client, SCRAM, 1).errorCode());
             assertTrue(isServed(client));
         }
-        final RawKafka bare = sendBare(token);
-        assertEquals(0, bare.readFrame().remaining());
+        final RawKafka bare = sendBare(login, UnaryOperator.identity());
+        assertTrue(bare.readFrame().hasRemaining());
         assertTrue(isServed(bare));
-        assertTrue(sendBare(plainToken(login.user(), "wrong")).isClosedByGateway());
+        assertTrue(sendBare(login, nonce -> "wrong").isClosedByGateway());
     }
 
-    private static RawKafka sendBare(final byte[] token) throws IOException
+    private static RawKafka sendBare(final SaslLogin login, final UnaryOperator<String> nonce) throws IOException
     {
         final RawKafka client = kafka.raw(0);
-        assertEquals(0, handshake(client, "PLAIN", 0).errorCode());
-        client.write(ByteBuffer.allocate(Integer.BYTES + token.length).putInt(token.length).put(token).array());
+        assertEquals(0, handshake(client, SCRAM, 0).errorCode());
+        client.write(framed(firstToken(login)));
+        client.write(framed(lastToken(login, client.readFrame().array(), nonce)));
         return client;
+    }
+
+    private static byte[] framed(final byte[] token)
+    {
+        return ByteBuffer.allocate(Integer.BYTES + token.length).putInt(token.length).put(token).array();
+    }
+
+    @Test
+    void plainIsNotOfferedWithoutTls() throws Exception
+    {
+        final SaslHandshakeResponseData response = handshake(kafka.raw(0), "PLAIN", 1);
+        assertEquals(Errors.UNSUPPORTED_SASL_MECHANISM.code(), response.errorCode());
+        assertEquals(List.of("SCRAM-SHA-256", "SCRAM-SHA-512"), response.mechanisms());
+    }
+
+    @Test
+    void onlyAnOpenGatewayServesAnonymousClients() throws Exception
+    {
+        assertFalse(isServed(kafka.raw(0)));
+        restartGateway(config -> config.withOpen(true));
+        assertTrue(isServed(kafka.raw(0)));
     }
 
     @Test
@@ -177,13 +198,13 @@ final class AuthenticationTest
     {
         final SaslLogin login = cluster.login("any", EVERYTHING);
         final RawKafka wrong = kafka.raw(0);
-        handshake(wrong, "PLAIN", 1);
+        handshake(wrong, SCRAM, 1);
         assertEquals(Errors.SASL_AUTHENTICATION_FAILED.code(),
             authenticate(wrong, plainToken(login.user(), ""), 2).errorCode());
         try
         {
             assertEquals(Errors.ILLEGAL_SASL_STATE.code(),
-                authenticate(wrong, plainToken(login.user(), login.password()), 2).errorCode());
+                authenticate(wrong, firstToken(login), 2).errorCode());
         }
         catch (final IOException alreadyClosed)
         {
@@ -193,7 +214,7 @@ final class AuthenticationTest
 
         final SaslHandshakeResponseData unknown = handshake(kafka.raw(0), "GSSAPI", 1);
         assertEquals(Errors.UNSUPPORTED_SASL_MECHANISM.code(), unknown.errorCode());
-        assertEquals(3, unknown.mechanisms().size());
+        assertEquals(2, unknown.mechanisms().size());
 
         final RawKafka halfway = kafka.raw(0);
         handshake(halfway, "SCRAM-SHA-256", 1);
@@ -213,15 +234,8 @@ final class AuthenticationTest
         final SaslLogin login = cluster.login("any", EVERYTHING);
         final RawKafka client = kafka.raw(0);
         handshake(client, "SCRAM-SHA-256", 1);
-        final ClientFirstMessage first = new ClientFirstMessage(login.user(), "mine", Map.of());
-        final ServerFirstMessage challenge =
-            new ServerFirstMessage(authenticate(client, first.toBytes(), 2).authBytes());
-        final ScramFormatter formatter = new ScramFormatter(ScramMechanism.SCRAM_SHA_256);
-        final ClientFinalMessage answer = new ClientFinalMessage(bytes("n,,"), nonce.apply(challenge.nonce()));
-        answer.proof(formatter.clientProof(
-            formatter.saltedPassword(login.password(), challenge.salt(), challenge.iterations()), first, challenge,
-            answer));
-        return authenticate(client, answer.toBytes(), 2).errorCode();
+        final byte[] challenge = authenticate(client, firstToken(login), 2).authBytes();
+        return authenticate(client, lastToken(login, challenge, nonce), 2).errorCode();
     }
 
     @Test
@@ -243,16 +257,15 @@ final class AuthenticationTest
         final Random random = new Random(1);
         final byte[] noise = new byte[100];
         random.nextBytes(noise);
-        for (final String mechanism : List.of("PLAIN", "SCRAM-SHA-256"))
+        for (final byte[] token : List.of(new byte[0], noise, bytes("n,,n=" + "a".repeat(3600) + ",r=x"),
+            bytes("n,,n=" + "a".repeat(15_000)), bytes("n,a=other,n=" + login.user() + ",r=x"),
+            bytes("other\0" + login.user() + "\0" + login.password())))
         {
-            for (final byte[] token : List.of(new byte[0], noise, bytes("n,,n=" + "a".repeat(3600) + ",r=x"),
-                bytes("n,,n=" + "a".repeat(15_000)), bytes("n,a=other,n=" + login.user() + ",r=x"),
-                bytes("other\0" + login.user() + "\0" + login.password())))
-            {
-                final RawKafka client = kafka.raw(0);
-                handshake(client, mechanism, 1);
-                assertEquals(Errors.SASL_AUTHENTICATION_FAILED.code(), authenticate(client, token, 2).errorCode());
-            }
+            final RawKafka client = kafka.raw(0);
+            handshake(client, SCRAM, 1);
+            assertEquals(Errors.SASL_AUTHENTICATION_FAILED.code(), authenticate(client, token, 2).errorCode());
+            final Plain plain = new Plain(kafka.node(0).localMember().keys().orElseThrow()::login);
+            assertThrows(SaslException.class, () -> plain.respond(token));
         }
     }
 
@@ -314,7 +327,7 @@ final class AuthenticationTest
         assertTrue(metric("synod_kafka_received_bytes_total{request=\"Produce\"}") > "anonymous".length());
 
         final RawKafka client = kafka.raw(0);
-        handshake(client, "PLAIN", 1);
+        handshake(client, SCRAM, 1);
         authenticate(client, plainToken("any", "wrong"), 2);
         assertFalse(isServed(client));
         kafka.closeClients();

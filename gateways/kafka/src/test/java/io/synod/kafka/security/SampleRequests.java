@@ -70,7 +70,7 @@ final class SampleRequests
         return switch (row)
         {
             case "ApiVersions" -> new ApiVersionsRequestData().setClientSoftwareName("a").setClientSoftwareVersion("1");
-            case "SaslHandshake" -> new SaslHandshakeRequestData().setMechanism("PLAIN");
+            case "SaslHandshake" -> new SaslHandshakeRequestData().setMechanism(SecuredCluster.SCRAM);
             case "SaslAuthenticate" -> new SaslAuthenticateRequestData();
             case "DescribeCluster" -> new DescribeClusterRequestData();
             case "InitProducerId" -> new InitProducerIdRequestData().setTransactionalId(null);

@@ -44,17 +44,10 @@ public final class ZooKeeperCommand extends GatewayCommand
     private String listen;
 
     @Option(
-        names = "--super-digest",
-        paramLabel = "NAME:HASH",
-        description = "The digest identity that passes every ACL check. Other local users can see a command line, " +
-            "so prefer zookeeper.superDigest in the options file. Default: none.")
-    private String superDigest;
-
-    @Option(
         names = "--admin",
         paramLabel = "HOST:PORT",
-        description = "Serves the read-only HTTP commands of ZooKeeper's admin server, as at 127.0.0.1:8080, to " +
-            "anyone who can reach that address. Default: none.")
+        description = "Serves the read-only HTTP commands of ZooKeeper's admin server, as at 127.0.0.1:8080. " +
+            "Default: none.")
     private String admin;
 
     @Option(
@@ -83,7 +76,6 @@ public final class ZooKeeperCommand extends GatewayCommand
     protected OptionValues applyFlags(final OptionValues given)
     {
         OptionValues values = GatewayFlags.with(given, GatewayOptions.ZOOKEEPER_LISTEN, "--listen", listen);
-        values = GatewayFlags.with(values, GatewayOptions.ZOOKEEPER_SUPER_DIGEST, "--super-digest", superDigest);
         values = GatewayFlags.with(values, GatewayOptions.ZOOKEEPER_ADMIN, "--admin", admin);
         return GatewayFlags.with(
             values, GatewayOptions.ZOOKEEPER_MAX_SESSION_TIMEOUT, "--max-session-timeout", maxTimeoutNs);

@@ -4,6 +4,7 @@ package io.synod.zookeeper.command;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 import org.agrona.CloseHelper;
@@ -40,6 +41,8 @@ public final class ZooKeeperMemberGateway implements MemberGateway
     {
         config = GatewayConfig.listen(address)
             .withSuperDigest(options.get(GatewayOptions.ZOOKEEPER_SUPER_DIGEST))
+            .withOpen(options.get(GatewayOptions.ZOOKEEPER_OPEN))
+            .withHosts(Set.copyOf(options.get(GatewayOptions.HOSTS)))
             .withMaxSessionTimeout(Duration.ofNanos(options.get(GatewayOptions.ZOOKEEPER_MAX_SESSION_TIMEOUT)))
             .withAllowedWords(options.get(GatewayOptions.ZOOKEEPER_ALLOWED_WORDS))
             .withContainerCheckInterval(

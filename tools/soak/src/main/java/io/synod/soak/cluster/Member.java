@@ -27,6 +27,11 @@ public final class Member
         namedLogs=true
         retention.age=1440min
         """;
+    /** The etcd and ZooKeeper workloads do not authenticate. */
+    private static final String OPEN_GATEWAYS = """
+        etcd.open=true
+        zookeeper.open=true
+        """;
     /** Small segments make a member notice a full disk soon. Long timeouts avoid elections on a busy machine. */
     private static final String TEST_OPTIONS = """
         segmentLength=256k
@@ -102,7 +107,8 @@ public final class Member
     /** Writes the options file with the current member list and further lines, and returns its path. */
     public Path configure(final String... lines) throws IOException
     {
-        final String options = OPTIONS + (cluster.isProduction ? "" : TEST_OPTIONS);
+        final String options = OPTIONS + (cluster.isProduction ? "" : TEST_OPTIONS) +
+            (installation.isAtLeast("2.0.0") ? OPEN_GATEWAYS : "");
         return Files.writeString(home.resolve("synod.properties"), options + String.join("\n", "memberId=" + id,
             "members=" + cluster.memberList(), "dataDirectory=" + disk.data(), "keys=" + home.resolve(Cluster.KEYS),
             "http=127.0.0.1:" + httpPort, "etcd.listen=" + cluster.addresses("etcd").get(gatewayIndex),

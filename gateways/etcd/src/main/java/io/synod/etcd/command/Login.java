@@ -9,26 +9,26 @@ import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;
-import picocli.CommandLine.Option;
 
 import io.synod.protocol.ConfigException;
 
-/** The option {@code --user} of commands that call a gateway. */
-final class UserOption
+/** Signs commands in at a gateway. The password is never an argument, which other local users could see. */
+final class Login
 {
+    static final String VARIABLE = "SYNOD_ETCD_USER";
+    static final String HELP = "If authentication is enabled at the gateway, set the environment variable " + VARIABLE +
+        " to NAME:PASSWORD of a user with the root role.";
+
     private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 
-    @Option(
-        names = "--user",
-        paramLabel = "NAME:PASSWORD",
-        defaultValue = "${env:SYNOD_ETCD_USER}",
-        description = "A user with the root role, if authentication is enabled at the gateway. To keep the password " +
-            "out of the process list, set the environment variable SYNOD_ETCD_USER instead.")
-    private String user;
-
-    /** Returns a channel that authenticates as this user, or the given channel if the option is not set. */
-    Channel signIn(final Channel channel)
+    private Login()
     {
+    }
+
+    /** Returns a channel that authenticates as the variable's user, or the given channel if there is none. */
+    static Channel signIn(final Channel channel)
+    {
+        final String user = System.getenv(VARIABLE);
         if (user == null || user.isEmpty())
         {
             return channel;
@@ -36,7 +36,7 @@ final class UserOption
         final int colon = user.indexOf(':');
         if (colon < 0)
         {
-            throw new ConfigException("--user has no password: write it as NAME:PASSWORD");
+            throw new ConfigException(VARIABLE + " has no password: write it as NAME:PASSWORD");
         }
         return signIn(channel, user.substring(0, colon), user.substring(colon + 1));
     }
