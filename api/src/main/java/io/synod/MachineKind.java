@@ -27,7 +27,8 @@ public interface MachineKind
 
     /**
      * Returns whether members may create a {@linkplain MachineContext#isTrial spare instance}, to prove that snapshots
-     * can be restored before the log is truncated. Return true if instances share no state, files or ports.
+     * can be restored before the log is truncated. Return true if instances share no state, files or ports. Otherwise,
+     * a log whose state machine {@link ReplicatedStateMachine#needsTrialRestore} is never truncated.
      */
     default boolean allowsTrial()
     {

@@ -26,7 +26,8 @@ import io.synod.annotation.Internal;
  * <b>Threads.</b> One thread makes all calls, except that a second one may apply {@linkplain #isShort quick commands}.
  * The two threads never run concurrently. Only the methods of a {@link Snapshot} run in parallel with them.
  * <p>
- * <b>Snapshots.</b> Implement {@link #snapshot} and {@link #restore}, or every restart replays the entire log.
+ * <b>Snapshots.</b> Implement {@link #snapshot} and {@link #restore}, and let the member {@linkplain #needsTrialRestore
+ * try them}. Otherwise the entire log is retained, and every restart replays it.
  */
 public interface ReplicatedStateMachine
 {
@@ -217,6 +218,22 @@ public interface ReplicatedStateMachine
     {
         throw new UnsupportedOperationException(getClass().getName() +
             " must implement restore(InputStream), because it implements snapshot()");
+    }
+
+    /**
+     * Returns whether a member may use a snapshot only after it has restored it into a spare instance. The member gets
+     * that instance from {@code NodeBuilder.stateMachineFactory}, or from a kind that {@link MachineKind#allowsTrial}.
+     * Without one, it discards the snapshot, retains the entire log, and raises an alarm.
+     * <p>
+     * Return false only if there can be no second instance, and you have tested the snapshots yourself. The log is then
+     * deleted up to them, so a snapshot that does not restore loses the state. A state machine that wraps another one
+     * can return that one's value. The thread that writes snapshots calls this method.
+     *
+     * @return true by default.
+     */
+    default boolean needsTrialRestore()
+    {
+        return !(this instanceof final Versioned versioned && versioned.serviceState() != null);
     }
 
     /** The state between two commands, ready to be written to a file. */

@@ -100,7 +100,7 @@ public final class ApplierAgent implements Agent
         comparison = new StateComparison(applier, history, mailbox, divergences, memberId, clock.nanoTime());
         queries = new MachineQueries(mailbox, applier, new MachineQuery(machine, applier, history), clock);
         snapshots =
-            new MachineSnapshots(applier, store, mailbox.snapshots(), mailbox.health().trial(), mailbox::report);
+            new MachineSnapshots(applier, store, mailbox.snapshots(), mailbox.snapshots().trial(), mailbox::report);
         mailbox.shortWork(this::applyShort);
     }
 

@@ -5,7 +5,6 @@ import io.synod.machine.Divergence;
 import io.synod.machine.MachineCalls;
 import io.synod.machine.SkipList;
 import io.synod.machine.StateHashes;
-import io.synod.machine.TrialRestore;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.MachineStep;
 import io.synod.transport.client.MachineMethod;
@@ -53,23 +52,11 @@ public final class MachineHealth
 
     private final MachineCalls calls = new MachineCalls();
     private volatile BadSteps badSteps = new BadSteps(SkipList.empty(), calls, () -> 0);
-    private volatile TrialRestore trial = TrialRestore.none();
 
     /** Whether the state may reach clients. */
     public boolean mayAnswer()
     {
         return answeringStateId == stateId && !isOutvoted;
-    }
-
-    TrialRestore trial()
-    {
-        return trial;
-    }
-
-    /** Sets the trial of snapshots. Call this before the threads start. */
-    public void trial(final TrialRestore newTrial)
-    {
-        trial = newTrial;
     }
 
     void badSteps(final BadSteps steps)

@@ -5,6 +5,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 import io.synod.machine.MachineState;
 import io.synod.machine.ServiceStates;
+import io.synod.machine.TrialRestore;
 import io.synod.retention.SnapshotSource;
 import io.synod.transport.aeron.Sleeper;
 
@@ -26,6 +27,7 @@ public final class MachineSnapshotMailbox implements SnapshotSource
     private volatile boolean isBlocked;
     private volatile boolean isBlockedByWriting;
     private volatile ServiceStates services;
+    private volatile TrialRestore trial = TrialRestore.none();
 
     MachineSnapshotMailbox(final Sleeper applier)
     {
@@ -36,6 +38,17 @@ public final class MachineSnapshotMailbox implements SnapshotSource
     void services(final ServiceStates newServices)
     {
         services = newServices;
+    }
+
+    /** Sets the trial of snapshots. Call this before the threads start. */
+    public void trial(final TrialRestore newTrial)
+    {
+        trial = newTrial;
+    }
+
+    public TrialRestore trial()
+    {
+        return trial;
     }
 
     // Called by the replica's thread.
@@ -62,7 +75,7 @@ public final class MachineSnapshotMailbox implements SnapshotSource
     @Override
     public boolean isUnsupported()
     {
-        return isUnsupported;
+        return isUnsupported || trial.absence() != null;
     }
 
     @Override

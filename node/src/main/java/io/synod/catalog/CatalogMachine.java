@@ -149,6 +149,12 @@ public final class CatalogMachine implements ReplicatedStateMachine
     }
 
     @Override
+    public boolean needsTrialRestore()
+    {
+        return false;
+    }
+
+    @Override
     public Snapshot snapshot()
     {
         final byte[] copy = CatalogCodec.bytesOf(catalog, (out, state) -> state.writeTo(out));

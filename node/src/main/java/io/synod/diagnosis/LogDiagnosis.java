@@ -85,8 +85,8 @@ final class LogDiagnosis
     {
         return switch (log.snapshotOutcome())
         {
-            case UNSUPPORTED -> "its state machine does not support snapshots: implement snapshot and restore, or " +
-                "unset retention.bytes and retention.age";
+            case UNSUPPORTED -> "its state machine does not support snapshots: implement snapshot and restore, " +
+                "with a trial restore, or unset retention.bytes and retention.age";
             case DISK_FULL -> "its disk has no space for a snapshot: free space on the disk of its data directory";
             case FAILED -> "the last snapshot failed: 'synod status --dir DIR' on its machine shows the error";
             default -> "no snapshot finished in time: make the state machine's snapshots faster, or raise " +

@@ -53,7 +53,7 @@ public final class LogSurvey implements Runnable
     /** The alarms that are reported for each log. Log 0 reports the other kinds, which concern the whole node. */
     private static final Set<AlarmKind> OWN_ALARMS =
         EnumSet.of(AlarmKind.DISK_FULL, AlarmKind.DIRECTORY_GONE, AlarmKind.STATE_FULL,
-        AlarmKind.SNAPSHOT_UNRESTORABLE);
+        AlarmKind.SNAPSHOT_UNRESTORABLE, AlarmKind.SNAPSHOT_UNTRIED);
 
     /** The alarms that have a separate kind of note, and do not stop a log. */
     private static final Map<AlarmKind, LogNote.Kind> NOTED = Map.of(

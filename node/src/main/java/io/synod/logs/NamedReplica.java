@@ -206,13 +206,10 @@ public final class NamedReplica
         return keepsCommands;
     }
 
-    /**
-     * Gives the replica a spare instance of its state machine for a {@link TrialRestore}; null for none. Call it from
-     * the factory that creates the state machine.
-     */
-    public void trySnapshotsWith(final ReplicatedStateMachine spare)
+    /** Sets the trial of the replica's snapshots. Call it from the factory that creates the state machine. */
+    public void trySnapshotsWith(final TrialRestore newTrial)
     {
-        trial = TrialRestore.of(spare, this::report);
+        trial = newTrial;
     }
 
     /** Null without a state machine, and until the files are open. */

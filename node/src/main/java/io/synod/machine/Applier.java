@@ -448,23 +448,24 @@ public final class Applier
      */
     public MachineState takeSnapshot()
     {
-        return takeSnapshot(TrialRestore.none());
-    }
-
-    /** As {@link #takeSnapshot()}. If a trial is due, writing the snapshot fails unless it can be restored. */
-    public MachineState takeSnapshot(final TrialRestore trial)
-    {
         Verify.that(isStopped(), "a snapshot is taken where the applier has stopped: slots", nextSlot - 1, stopSlot);
         Verify.that(isStateWhole, "no snapshot could be restored, so none can be taken");
         stopSlot = Long.MAX_VALUE;
         final ApplierState own = new ApplierState(nextSlot - 1, digests.lastSequence(), timeNs, machineDigest,
             skippedDigest, timers.copy(), versions.active(),
             answers.copy());
-        final StateSample expected = trial.isDue() ? newSample() : null;
         calls.enter(MachineMethod.SNAPSHOT);
         final MachineState state = MachineState.take(machine, own, startTimers());
         calls.exit();
-        return state == null || expected == null ? state : state.testedBy(trial, expected);
+        return state;
+    }
+
+    /** As {@link #takeSnapshot()}, but writing the snapshot fails unless it passes the trial, or needs none. */
+    public MachineState takeSnapshot(final TrialRestore trial)
+    {
+        final StateSample expected = trial.isDue() ? newSample() : null;
+        final MachineState state = takeSnapshot();
+        return state == null ? null : state.testedBy(trial, machine, expected);
     }
 
     /**

@@ -25,8 +25,10 @@ public final class MachineState implements Closeable
     /** What the machine threw when the snapshot was taken, or null. */
     private final Throwable failure;
     private boolean isClosed;
-    /** Null unless this snapshot must pass a trial restore, which must then arrive at {@link #expected}. */
+    /** This field and the next are null unless the log may be truncated up to this snapshot. */
+    private ReplicatedStateMachine machine;
     private TrialRestore trial;
+    /** The state that a trial restore must arrive at; null if there is no spare instance. */
     private StateSample expected;
     /** Null unless the machine is writing. */
     private volatile MachineOutput writing;
@@ -79,8 +81,10 @@ public final class MachineState implements Closeable
         }
     }
 
-    MachineState testedBy(final TrialRestore newTrial, final StateSample newExpected)
+    MachineState testedBy(
+        final TrialRestore newTrial, final ReplicatedStateMachine source, final StateSample newExpected)
     {
+        machine = source;
         trial = newTrial;
         expected = newExpected;
         return this;
@@ -125,7 +129,8 @@ public final class MachineState implements Closeable
         {
             throw failed("took", failure);
         }
-        final TrialRestore.Copy copy = trial == null ? null : trial.copying(out);
+        requireProof();
+        final TrialRestore.Copy copy = expected == null ? null : trial.copying(out);
         final MachineOutput buffered = new MachineOutput(copy == null ? out : copy);
         applierState.write(new DataOutputStream(buffered));
         try
@@ -145,7 +150,17 @@ public final class MachineState implements Closeable
         buffered.finish();
         if (copy != null)
         {
-            trial.run(copy, expected);
+            trial.run(machine, copy, expected);
+        }
+        // A service may have found only now that it cannot verify this snapshot itself.
+        requireProof();
+    }
+
+    private void requireProof() throws IOException
+    {
+        if (trial != null && expected == null)
+        {
+            trial.requireNeedless(machine);
         }
     }
 

@@ -17,11 +17,12 @@ import java.util.function.LongUnaryOperator;
 import io.synod.ReplicatedStateMachine;
 import io.synod.StateMachineFault;
 import io.synod.support.AttachedFiles;
+import io.synod.transport.client.AlarmKind;
 
 /**
  * Proves that a state machine can restore its snapshots, before the log is truncated up to one. It restores each
- * snapshot into a spare instance, and compares the digests. A snapshot that fails is discarded. The trial runs on the
- * thread that writes the snapshot.
+ * snapshot into a spare instance, and compares the digests. A snapshot that fails is discarded, and so is one that
+ * needs a trial and cannot get it. The trial runs on the thread that writes the snapshot.
  */
 public final class TrialRestore
 {
@@ -33,7 +34,8 @@ public final class TrialRestore
     /** The snapshots of the spare instance are compared only up to this length. */
     private static final int MAX_SPARE_LENGTH = 1 << 30;
     private static final String NO_HEAP = "the heap has no space for a second copy of the state. Raise -Xmx, or " +
-        "do without the trial: use stateMachine instead of stateMachineFactory, or return false from allowsTrial";
+        "do without the trial: return false from needsTrialRestore, and use neither stateMachineFactory nor " +
+        "allowsTrial";
     private static final AnswerSink NO_CLIENTS = (sessionId, requestId, sequence, buffer, offset, length) -> {};
 
     /** Takes the bytes that are needed, and returns those that are free. */
@@ -42,11 +44,15 @@ public final class TrialRestore
     /** Runs the spare instance; null if there are no trials. */
     private volatile Applier spare;
     private volatile String failure;
+    /** Null until a snapshot has been discarded for lack of a spare instance. */
+    private volatile String absence;
+    private String absenceCause = "the state machine has no spare instance";
     /** A snapshot of the spare instance at startup; null if it could not take one. */
     private byte[] empty;
     /** Whether the spare instance has ever had a large state, which can only be the files of another instance. */
     private boolean isSpareLarge;
     private boolean isSpareUsed;
+    private boolean isWaived;
 
     /** {@code machine} is an unused instance of the state machine, or null to make no trial. */
     TrialRestore(
@@ -94,6 +100,14 @@ public final class TrialRestore
         return new TrialRestore(null, null, null);
     }
 
+    /** Returns an object that lets every snapshot pass untried, for a simulation, which has nothing to lose. */
+    public static TrialRestore waived()
+    {
+        final TrialRestore waived = none();
+        waived.isWaived = true;
+        return waived;
+    }
+
     /** Whether snapshots must be tried. Any thread may call this. */
     boolean isDue()
     {
@@ -104,6 +118,24 @@ public final class TrialRestore
     public String failure()
     {
         return failure;
+    }
+
+    /** Why this member uses none of its state machine's snapshots; null if it does. Any thread may call this. */
+    public String absence()
+    {
+        return absence;
+    }
+
+    /** Throws if a snapshot of this state machine must not be used without a trial. */
+    void requireNeedless(final ReplicatedStateMachine machine) throws IOException
+    {
+        if (!isWaived && machine.needsTrialRestore())
+        {
+            // The alarm of a named log shows only this text.
+            absence = absenceCause + "; trial restores need stateMachineFactory or MachineKind.allowsTrial";
+            throw new SnapshotFailure(absence, "this member takes no snapshots, and retains its entire log, because " +
+                absenceCause + ". To have snapshots, " + AlarmKind.SNAPSHOT_UNTRIED.remedy(), null);
+        }
     }
 
     /** See {@link MachineCalls#progress}, for the spare instance. Any thread may call this. */
@@ -120,11 +152,11 @@ public final class TrialRestore
     }
 
     /**
-     * Restores a snapshot into the spare instance. {@code expected} is the state that the snapshot was taken of.
+     * Restores a snapshot of a machine into the spare instance. {@code expected} is the state that it was taken of.
      *
      * @throws IOException if the snapshot must be discarded.
      */
-    void run(final Copy snapshot, final StateSample expected) throws IOException
+    void run(final ReplicatedStateMachine machine, final Copy snapshot, final StateSample expected) throws IOException
     {
         if (snapshot.pieces == null)
         {
@@ -134,6 +166,8 @@ public final class TrialRestore
         {
             // A restore would overwrite the state of the real instance.
             spare = null;
+            absenceCause = "the spare instance seems to share state with the real one";
+            requireNeedless(machine);
             reports.accept(new IllegalStateException("the snapshot at slot " + expected.slot() + " is used without a " +
                 "trial restore: the spare instance has changed, so it seems to share state with the real one"));
         }

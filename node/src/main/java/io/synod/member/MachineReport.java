@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import io.synod.applier.MachineHealth;
 import io.synod.machine.Divergence;
 import io.synod.machine.MachineCalls;
+import io.synod.machine.TrialRestore;
 import io.synod.member.metrics.Alarms;
 import io.synod.member.storage.StuckCallDetector;
 import io.synod.transport.client.AlarmKind;
@@ -19,6 +20,7 @@ import io.synod.transport.client.MachineMethod;
 public final class MachineReport
 {
     private final MachineHealth health;
+    private final TrialRestore trial;
     private final Member member;
     private final Alarms alarms;
     private final Consumer<Throwable> reports;
@@ -29,8 +31,10 @@ public final class MachineReport
     private String inSnapshot;
     private volatile MachineMethod stuckMethod = MachineMethod.NONE;
 
-    public MachineReport(final MachineHealth health, final Member member, final Consumer<Throwable> reports)
+    public MachineReport(
+        final MachineHealth health, final TrialRestore trial, final Member member, final Consumer<Throwable> reports)
     {
+        this.trial = trial;
         this.health = health;
         this.member = member;
         alarms = member.metrics.alarms();
@@ -44,6 +48,7 @@ public final class MachineReport
         alarms.set(AlarmKind.STATES_DIFFER, divergence == null ? null : divergence.describe());
         final String failure = member.snapshots.mailbox.failure;
         alarms.set(AlarmKind.SNAPSHOT_UNRESTORABLE, failure == null ? null : "snapshot failed: " + failure);
+        alarms.set(AlarmKind.SNAPSHOT_UNTRIED, trial.absence());
         alarms.set(AlarmKind.MIGRATION_FAILS, health.migrationFailure());
     }
 

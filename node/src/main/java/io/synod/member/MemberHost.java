@@ -91,7 +91,8 @@ public final class MemberHost
         try
         {
             mailbox = member.hasMachine ? newMailbox() : null;
-            machineReport = member.hasMachine ? new MachineReport(mailbox.health(), member, wiring.reports()) : null;
+            machineReport = member.hasMachine ?
+                new MachineReport(mailbox.health(), application.trial(), member, wiring.reports()) : null;
             member.use(config.live());
             duty = newDuty();
             probe.onAssembled(this);
@@ -123,7 +124,7 @@ public final class MemberHost
     {
         final ApplierMailbox created = new ApplierMailbox(member.wiring.reports(), application.replica(),
             application.applier(), config.tuning().mailbox(), config.isNamed());
-        created.health().trial(application.trial());
+        created.snapshots().trial(application.trial());
         final StateLimit limit = application.machine().limit();
         if (limit != null)
         {

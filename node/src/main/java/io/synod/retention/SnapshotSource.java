@@ -15,7 +15,7 @@ public interface SnapshotSource
     /** Returns the requested snapshot, or null if it is not ready or has already been returned. */
     MachineState poll();
 
-    /** Whether a request has shown that the machine does not support snapshots, so the whole log must be kept. */
+    /** Whether a request has shown that the machine has no snapshots, or none that may be used without a trial. */
     boolean isUnsupported();
 
     /** Whether writing the last snapshot blocked the machine from applying commands. False before the first one. */

@@ -96,7 +96,8 @@ final class SnapshotTaker extends RetentionPart
     private boolean copy()
     {
         final boolean isBetter = machine != null && (machine.isBlockedByWriting() || isLarge()) &&
-            mailbox.failure == null && replica.role() == Role.LEADER && !fetch.isCopying() && !store.hasFiles();
+            !machine.isUnsupported() && mailbox.failure == null && replica.role() == Role.LEADER &&
+            !fetch.isCopying() && !store.hasFiles();
         if (isBetter)
         {
             final List<SnapshotInfo> known = store.list();
@@ -119,6 +120,10 @@ final class SnapshotTaker extends RetentionPart
         {
             coveredPosition = begunPosition;
             mailbox.failure = null;
+        }
+        else if (machine != null && machine.isUnsupported())
+        {
+            outcome = SnapshotOutcome.UNSUPPORTED;
         }
         else if (outcome == SnapshotOutcome.FAILED)
         {

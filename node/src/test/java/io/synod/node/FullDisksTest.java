@@ -106,6 +106,12 @@ final class FullDisksTest
         }
 
         @Override
+        public boolean needsTrialRestore()
+        {
+            return false;
+        }
+
+        @Override
         public Snapshot snapshot()
         {
             return out -> out.write(new byte[length]);

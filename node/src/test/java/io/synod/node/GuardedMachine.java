@@ -45,6 +45,12 @@ final class GuardedMachine implements ReplicatedStateMachine, StateLimit
     }
 
     @Override
+    public boolean needsTrialRestore()
+    {
+        return false;
+    }
+
+    @Override
     public Snapshot snapshot()
     {
         return out -> out.write(0);

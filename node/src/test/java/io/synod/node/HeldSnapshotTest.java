@@ -47,6 +47,12 @@ final class HeldSnapshotTest
         }
 
         @Override
+        public boolean needsTrialRestore()
+        {
+            return false;
+        }
+
+        @Override
         public Snapshot snapshot()
         {
             return new Snapshot()

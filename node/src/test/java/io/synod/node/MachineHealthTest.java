@@ -73,6 +73,7 @@ final class MachineHealthTest
     private final FragileSum[] machines = new FragileSum[3];
     private final CompletableFuture<Void> release = new CompletableFuture<>();
     private Consumer<FragileSum> flaw = machine -> {};
+    private boolean hasSpare = true;
     private Where where;
     private SynodClient client;
     private OrderedLog log;
@@ -115,11 +116,14 @@ final class MachineHealthTest
         };
         final NodeBuilder builder = Steady.of(SynodNode.builder(id, members, directory.resolve("member" + id))::option)
             .option("durability", "WRITTEN").option("segmentLength", "4m").http("127.0.0.1:0");
-        return where == Where.MAIN_LOG ? builder.stateMachineFactory(factory) :
-            builder.namedLogs().machineKind(new Kind(factory));
+        if (where == Where.NAMED_LOG)
+        {
+            return builder.namedLogs().machineKind(new Kind(factory, hasSpare));
+        }
+        return hasSpare ? builder.stateMachineFactory(factory) : builder.stateMachine(factory.get());
     }
 
-    private record Kind(Supplier<FragileSum> factory) implements MachineKind
+    private record Kind(Supplier<FragileSum> factory, boolean allowsTrial) implements MachineKind
     {
         @Override
         public String name()
@@ -131,12 +135,6 @@ final class MachineHealthTest
         public ReplicatedStateMachine create(final MachineContext context)
         {
             return factory.get();
-        }
-
-        @Override
-        public boolean allowsTrial()
-        {
-            return true;
         }
     }
 
@@ -345,6 +343,22 @@ final class MachineHealthTest
 
         assertEquals(0, admin().status(PATIENCE).get(0).status().log.snapshotSlot());
         await("doctor", this::findings, "restore threw java.io.EOFException");
+        assertEquals(2, add());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aSnapshotThatNobodyCanTryIsNotTakenAndTheRemedyIsNamed(final Where place) throws Exception
+    {
+        hasSpare = false;
+        flaw = machine -> machine.forgetsFlush = true;
+        startAll(place);
+
+        assertEquals(SnapshotOutcome.UNSUPPORTED, admin().takeSnapshot(0, PATIENCE).orElseThrow().outcome());
+
+        assertEquals(0, admin().status(PATIENCE).get(0).status().log.snapshotSlot());
+        await("doctor", this::findings, "allowsTrial");
+        assertEquals("ok\n", readiness(0));
         assertEquals(2, add());
     }
 

@@ -75,6 +75,12 @@ final class MachineKindsTest
         }
 
         @Override
+        public boolean needsTrialRestore()
+        {
+            return false;
+        }
+
+        @Override
         public Snapshot snapshot()
         {
             return out -> out.write(0);

@@ -43,6 +43,12 @@ final class SnapshotOrderTest
         }
 
         @Override
+        public boolean needsTrialRestore()
+        {
+            return false;
+        }
+
+        @Override
         public Snapshot snapshot()
         {
             return out ->

@@ -242,6 +242,12 @@ final class StuckMachineTest implements MachineKind
         }
 
         @Override
+        public boolean needsTrialRestore()
+        {
+            return false;
+        }
+
+        @Override
         public Snapshot snapshot()
         {
             blockIn("snapshot");

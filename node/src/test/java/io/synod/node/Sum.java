@@ -24,6 +24,12 @@ final class Sum implements ReplicatedStateMachine
     }
 
     @Override
+    public boolean needsTrialRestore()
+    {
+        return false;
+    }
+
+    @Override
     public Snapshot snapshot()
     {
         final long now = sum.get();

@@ -76,6 +76,12 @@ final class TimerRulesTest
         }
 
         @Override
+        public boolean needsTrialRestore()
+        {
+            return false;
+        }
+
+        @Override
         public Snapshot snapshot()
         {
             return out -> {};

@@ -180,6 +180,12 @@ final class AppenderMachine implements MessagingMachine
     }
 
     @Override
+    public boolean needsTrialRestore()
+    {
+        return false;
+    }
+
+    @Override
     public Snapshot snapshot()
     {
         return new FieldWriter().writeByte(FORMAT).writeAll(offsets.entrySet(), AppenderMachine::write)

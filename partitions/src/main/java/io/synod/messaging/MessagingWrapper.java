@@ -267,6 +267,12 @@ final class MessagingWrapper implements ReplicatedStateMachine
     }
 
     @Override
+    public boolean needsTrialRestore()
+    {
+        return machine.needsTrialRestore();
+    }
+
+    @Override
     public Snapshot snapshot()
     {
         final FieldWriter own = new FieldWriter().writeByte(FORMAT)

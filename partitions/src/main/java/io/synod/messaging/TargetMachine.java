@@ -121,6 +121,12 @@ final class TargetMachine implements ReplicatedStateMachine
     }
 
     @Override
+    public boolean needsTrialRestore()
+    {
+        return false;
+    }
+
+    @Override
     public Snapshot snapshot()
     {
         return new FieldWriter().writeByte(FORMAT)

@@ -264,6 +264,14 @@ final class LiveState
             OutputStream::flush : context.encoding.state.snapshot(instance, running::instance, LiveState::loaded);
     }
 
+    /** Whether this is a {@link ManualState} that wants its snapshots verified, and {@link ManualProof} cannot. */
+    boolean isUnverified()
+    {
+        final ManualProof proof = running.manualProof;
+        return instance instanceof ManualState manual && manual.needsTrialRestore() &&
+            (proof == null || !proof.note().isEmpty());
+    }
+
     /** Explains why the snapshots may be incomplete; usually empty. */
     String proofNote()
     {

@@ -18,8 +18,6 @@ import io.synod.support.Causes;
  */
 final class ManualProof
 {
-    private static final System.Logger LOG = System.getLogger(Service.class.getName());
-
     /** Objects can take ten times the length of their encoding, and other logs need heap too. */
     private static final int FREE_HEAP_PER_BYTE = 20;
 
@@ -31,7 +29,6 @@ final class ManualProof
 
     /** Why the last snapshot was not verified; null if it was. */
     private volatile String obstacle;
-    private volatile boolean hasWarned;
 
     /** {@code first} is as the factory has returned it for {@code context}. */
     ManualProof(final Object first, final ServiceContext context, final LongSupplier freeHeap)
@@ -72,7 +69,7 @@ final class ManualProof
     {
         final String reason = obstacle;
         return reason == null ? "" : "The service does not verify the snapshots of " + type.getName() + ", because " +
-            reason + ". Use a trial restore (stateMachineFactory or allowsTrial), or test them in a simulation.";
+            reason + ". They need a trial restore (stateMachineFactory or allowsTrial): see needsTrialRestore.";
     }
 
     /** Returns a snapshot whose {@code writeTo} throws if its bytes do not restore. */
@@ -80,7 +77,6 @@ final class ManualProof
     {
         if (instances == null)
         {
-            warnOnce();
             return take(state);
         }
         return new Proven(context.copy(), state.digest(), take(state));
@@ -89,15 +85,6 @@ final class ManualProof
     private static Snapshot take(final ManualState state)
     {
         return Objects.requireNonNull(state.snapshot(), "ManualState.snapshot must not return null");
-    }
-
-    private void warnOnce()
-    {
-        if (!hasWarned)
-        {
-            hasWarned = true;
-            LOG.log(System.Logger.Level.WARNING, note());
-        }
     }
 
     private final class Proven implements Snapshot
@@ -125,7 +112,6 @@ final class ManualProof
             else
             {
                 obstacle = "the heap has no space for a second copy of the state";
-                warnOnce();
             }
         }
 

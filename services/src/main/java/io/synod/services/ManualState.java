@@ -12,7 +12,7 @@ import io.synod.ReplicatedStateMachine;
  * ReplicatedStateMachine}.
  * <p>
  * Synod restores each snapshot into a second instance and compares the digests, unless two instances might share
- * something, such as files. It then logs a warning; use {@code stateMachineFactory} to get a trial restore.
+ * something, such as files. The class then {@link #needsTrialRestore}.
  */
 public interface ManualState
 {
@@ -34,6 +34,16 @@ public interface ManualState
     default void adopt(final Migration.Old previous) throws IOException
     {
         throw new UnsupportedOperationException(getClass().getName() + " must implement adopt");
+    }
+
+    /**
+     * As {@link ReplicatedStateMachine#needsTrialRestore}, for the snapshots that the service cannot verify itself.
+     *
+     * @return true by default: without {@code stateMachineFactory}, the member then retains its entire log.
+     */
+    default boolean needsTrialRestore()
+    {
+        return true;
     }
 
     /** Returns an incremental checksum of the state. Without one, members compare only results, events and timers. */

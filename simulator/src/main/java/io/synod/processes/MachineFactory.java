@@ -13,7 +13,8 @@ import io.synod.ReplicatedStateMachine;
 public interface MachineFactory extends Serializable
 {
     /**
-     * Called once in each process.
+     * Called once in each process, and a second time if the state machine {@link
+     * ReplicatedStateMachine#needsTrialRestore}. The first instance is then the spare one.
      *
      * @return a new state machine, or null to run none.
      */

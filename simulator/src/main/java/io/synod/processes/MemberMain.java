@@ -8,6 +8,7 @@ import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 
@@ -61,7 +62,15 @@ final class MemberMain
             "memberId", args[0], "members", args[1], "dataDirectory", args[2], "transport.driverDirectory", args[3]));
         final NodeBuilder builder = SynodNode.builder(NodeSetup.load(options));
         final ReplicatedStateMachine machine = factory.newMachine();
-        try (SynodNode node = (machine == null ? builder : builder.stateMachine(machine)).start())
+        if (machine != null && machine.needsTrialRestore())
+        {
+            builder.stateMachineFactory(List.of(machine, factory.newMachine()).iterator()::next);
+        }
+        else if (machine != null)
+        {
+            builder.stateMachine(machine);
+        }
+        try (SynodNode node = builder.start())
         {
             node.onFault(() ->
             {

@@ -183,6 +183,12 @@ final class CheckedMachine<M extends ReplicatedStateMachine> implements Replicat
     }
 
     @Override
+    public boolean needsTrialRestore()
+    {
+        return false;
+    }
+
+    @Override
     public Snapshot snapshot()
     {
         try

@@ -101,6 +101,12 @@ final class FaultyMachine implements ReplicatedStateMachine
     }
 
     @Override
+    public boolean needsTrialRestore()
+    {
+        return false;
+    }
+
+    @Override
     public Snapshot snapshot()
     {
         final long copy = hash;

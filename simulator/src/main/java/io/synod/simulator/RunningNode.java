@@ -14,6 +14,7 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.logs.NamedReplica;
 import io.synod.logs.ReplicaManager;
 import io.synod.machine.MachineCalls;
+import io.synod.machine.TrialRestore;
 import io.synod.member.MemberHost;
 import io.synod.member.config.MemberConfig;
 import io.synod.member.metrics.MemberMetrics;
@@ -105,6 +106,8 @@ final class RunningNode
         machineEnds.add(end);
         if (replica != null)
         {
+            // A simulation is where an application tests its snapshots.
+            replica.trySnapshotsWith(TrialRestore.waived());
             replica.onClose(() ->
             {
                 machineEnds.remove(end);

@@ -108,6 +108,12 @@ public class VersionedHash implements ReplicatedStateMachine, Versioned
     }
 
     @Override
+    public boolean needsTrialRestore()
+    {
+        return false;
+    }
+
+    @Override
     public Snapshot snapshot()
     {
         final byte[] copy = ByteBuffer.allocate(Long.BYTES + active).putLong(hash).array();

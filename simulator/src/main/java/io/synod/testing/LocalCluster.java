@@ -56,6 +56,7 @@ public final class LocalCluster implements AutoCloseable
     private final Map<String, String> options;
     /** The code of each member. The factory is null if the member runs no state machine. */
     private final List<Supplier<? extends ReplicatedStateMachine>> machines;
+    private final boolean hasTrials;
     private final List<List<MachineKind>> kinds;
     private final String members;
     private final Path directory;
@@ -68,6 +69,7 @@ public final class LocalCluster implements AutoCloseable
     {
         options = new LinkedHashMap<>(plan.options);
         machines = new ArrayList<>(Collections.nCopies(plan.size, plan.machines));
+        hasTrials = plan.hasTrials;
         kinds = new ArrayList<>(Collections.nCopies(plan.size, List.copyOf(plan.kinds)));
         nodes = new SynodNode[plan.size];
         final int[] ports = LoopbackPorts.find(plan.size);
@@ -235,7 +237,11 @@ public final class LocalCluster implements AutoCloseable
         final NodeBuilder builder = SynodNode.builder(memberId, members, directory(memberId));
         options.forEach(builder::option);
         kinds.get(memberId).forEach(builder::machineKind);
-        if (machines.get(memberId) != null)
+        if (hasTrials && machines.get(memberId) != null)
+        {
+            builder.stateMachineFactory(machines.get(memberId));
+        }
+        else if (machines.get(memberId) != null)
         {
             builder.stateMachine(machines.get(memberId).get());
         }
@@ -327,6 +333,7 @@ public final class LocalCluster implements AutoCloseable
         private final Map<String, String> options = new LinkedHashMap<>();
         private final List<MachineKind> kinds = new ArrayList<>();
         private Supplier<? extends ReplicatedStateMachine> machines;
+        private boolean hasTrials;
 
         private Builder(final int size)
         {
@@ -344,6 +351,17 @@ public final class LocalCluster implements AutoCloseable
         {
             machines = Objects.requireNonNull(factory, "factory must not be null");
             return this;
+        }
+
+        /**
+         * Like {@link #stateMachine}, with the trial restores that a raw state machine needs to take snapshots.
+         *
+         * @param factory is called twice for each startup, as by {@link NodeBuilder#stateMachineFactory}.
+         */
+        public Builder stateMachineFactory(final Supplier<? extends ReplicatedStateMachine> factory)
+        {
+            hasTrials = true;
+            return stateMachine(factory);
         }
 
         /** Enables named logs, which {@link SynodClient#logs} then creates. */

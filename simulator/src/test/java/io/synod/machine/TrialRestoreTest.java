@@ -29,6 +29,8 @@ public final class TrialRestoreTest
         new AnswerCache(1));
     private long freeHeap = 1 << 20;
     private boolean restoresNothing;
+    private boolean needsTrial = true;
+    private Runnable whileWriting = () -> {};
 
     private class Value implements ReplicatedStateMachine
     {
@@ -55,7 +57,17 @@ public final class TrialRestoreTest
         public Snapshot snapshot()
         {
             final long copy = state.get();
-            return out -> new DataOutputStream(out).writeLong(copy);
+            return out ->
+            {
+                whileWriting.run();
+                new DataOutputStream(out).writeLong(copy);
+            };
+        }
+
+        @Override
+        public boolean needsTrialRestore()
+        {
+            return needsTrial;
         }
 
         @Override
@@ -159,17 +171,44 @@ public final class TrialRestoreTest
             }
         }, needed -> freeHeap, problem -> reports.add(problem.getMessage()));
         trial.start();
-        writeSnapshot(trial);
 
-        assertTrue(reports.get(0).endsWith("it seems to share state with the real one"), reports.get(0));
+        assertThrows(SnapshotFailure.class, () -> writeSnapshot(trial));
+        assertTrue(trial.absence().contains("seems to share state with the real one"), trial.absence());
     }
 
     @Test
     void aSpareInstanceThatSharesTheRealStateIsNotRestoredInto() throws IOException
     {
+        needsTrial = false;
         writeSnapshot(trialWith(realState));
 
         assertEquals(7, realState.get());
         assertTrue(reports.get(0).endsWith("it seems to share state with the real one"), reports.get(0));
+    }
+
+    @Test
+    void withoutASpareInstanceOnlyASnapshotThatNeedsNoTrialIsWritten() throws IOException
+    {
+        final TrialRestore trial = TrialRestore.none();
+        needsTrial = false;
+        writeSnapshot(trial);
+        assertNull(trial.absence());
+
+        needsTrial = true;
+        whileWriting = () -> reports.add("written");
+        final SnapshotFailure failure = assertThrows(SnapshotFailure.class, () -> writeSnapshot(trial));
+        assertTrue(failure.getMessage().contains("stateMachineFactory"), failure.getMessage());
+        assertTrue(trial.absence().startsWith("the state machine has no spare instance"), trial.absence());
+        assertEquals(List.of(), reports);
+    }
+
+    /** A service learns that its heap is too small to verify a snapshot only while it writes that snapshot. */
+    @Test
+    void aSnapshotThatTurnsOutToNeedATrialIsDiscarded()
+    {
+        needsTrial = false;
+        whileWriting = () -> needsTrial = true;
+
+        assertThrows(SnapshotFailure.class, () -> writeSnapshot(TrialRestore.none()));
     }
 }

@@ -167,6 +167,12 @@ public final class MainMachine implements ReplicatedStateMachine
             (code, key) -> parts.accept(Versioned.wrap(code, timeNs -> hasOthers = true, () -> {}), key));
     }
 
+    @Override
+    public boolean needsTrialRestore()
+    {
+        return main.needsTrialRestore() || others.needsTrialRestore();
+    }
+
     /** Returns just the main machine's snapshot, until a named machine gets a command or a backup is restored. */
     @Override
     public Snapshot snapshot()

@@ -252,6 +252,12 @@ public final class StateMachines implements ReplicatedStateMachine
     }
 
     @Override
+    public boolean needsTrialRestore()
+    {
+        return Arrays.stream(machines).anyMatch(entry -> entry.machine.needsTrialRestore());
+    }
+
+    @Override
     public Snapshot snapshot()
     {
         return MachinesSnapshot.take(machines, restoredNs);

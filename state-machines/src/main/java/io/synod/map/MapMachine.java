@@ -270,6 +270,12 @@ public final class MapMachine implements ReplicatedStateMachine, AutoCloseable
     }
 
     @Override
+    public boolean needsTrialRestore()
+    {
+        return false;
+    }
+
+    @Override
     public Snapshot snapshot()
     {
         return new TableSnapshot(table, limit, entries);

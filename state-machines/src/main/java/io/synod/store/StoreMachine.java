@@ -525,6 +525,12 @@ public final class StoreMachine implements ReplicatedStateMachine
     }
 
     @Override
+    public boolean needsTrialRestore()
+    {
+        return false;
+    }
+
+    @Override
     public Snapshot snapshot()
     {
         return keyspace.freeze();

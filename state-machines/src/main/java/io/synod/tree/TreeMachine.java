@@ -439,6 +439,12 @@ public final class TreeMachine implements ReplicatedStateMachine
     }
 
     @Override
+    public boolean needsTrialRestore()
+    {
+        return false;
+    }
+
+    @Override
     public Snapshot snapshot()
     {
         return TreeSnapshot.take(tree.freeze(step), sessions, hasExpirable);

@@ -16,12 +16,21 @@ import io.synod.transport.client.SnapshotOutcome;
 import io.synod.tree.TreeMachine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A spare instance never gets a heap limit or a command, and Synod's own state machines must restore all the same. */
 final class TrialRestoresTest
 {
     private static final long PATIENCE_S = 30;
+
+    @Test
+    void severalMachinesNeedATrialIfOneOfThemDoes()
+    {
+        assertFalse(new MainMachine(new StoreMachine()).add("tree", new TreeMachine()).needsTrialRestore());
+        assertTrue(new MainMachine(new StoreMachine()).add("alarm", new Alarm()).needsTrialRestore());
+        assertTrue(new MainMachine(new Alarm()).add("tree", new TreeMachine()).needsTrialRestore());
+    }
 
     @Test
     void aStoreWithOtherMachinesPassesItsTrial(@TempDir final Path directory) throws Exception

@@ -106,6 +106,12 @@ final class FailingServicesTest
         }
 
         @Override
+        public boolean needsTrialRestore()
+        {
+            return false;
+        }
+
+        @Override
         public ReplicatedStateMachine.Snapshot snapshot()
         {
             final long copy = sum;

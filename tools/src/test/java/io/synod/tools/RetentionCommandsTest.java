@@ -70,6 +70,12 @@ final class RetentionCommandsTest
         }
 
         @Override
+        public boolean needsTrialRestore()
+        {
+            return false;
+        }
+
+        @Override
         public Snapshot snapshot()
         {
             return out -> out.write(1);

@@ -2,6 +2,7 @@
 package io.synod.spring;
 
 import java.nio.file.Path;
+import java.util.List;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -70,9 +71,24 @@ public final class SynodAutoConfiguration
         final NodeBuilder builder =
             SynodNode.builder(properties.memberId(), members(properties), Path.of(properties.dataDirectory()));
         properties.namedOptions().forEach(builder::option);
-        machine.ifAvailable(builder::stateMachine);
+        machine.ifAvailable(first -> host(builder, first, machine.getObject()));
         kinds.forEach(builder::machineKind);
         return closer.closeLater(builder.start());
+    }
+
+    /** A bean with the scope prototype is a factory: its first instance is the spare one for trial restores. */
+    @SuppressWarnings("ReferenceEquality")
+    private static void host(
+        final NodeBuilder builder, final ReplicatedStateMachine first, final ReplicatedStateMachine second)
+    {
+        if (first == second)
+        {
+            builder.stateMachine(first);
+        }
+        else
+        {
+            builder.stateMachineFactory(List.of(first, second).iterator()::next);
+        }
     }
 
     /** Must follow {@link #synodNode}, because Spring evaluates the conditions in this order. */

@@ -110,6 +110,12 @@ public final class RigMember
         }
 
         @Override
+        public boolean needsTrialRestore()
+        {
+            return false;
+        }
+
+        @Override
         public Snapshot snapshot()
         {
             return out ->

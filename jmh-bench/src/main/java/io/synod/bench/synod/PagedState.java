@@ -67,6 +67,12 @@ final class PagedState implements ReplicatedStateMachine
     }
 
     @Override
+    public boolean needsTrialRestore()
+    {
+        return false;
+    }
+
+    @Override
     public Snapshot snapshot()
     {
         frozen = new Frozen();

@@ -151,7 +151,7 @@ final class NamedMachines
                 "cannot create a second instance: " + ex + ". See MachineContext.isTrial", ex));
             return only;
         }
-        context.log.trySnapshotsWith(spare == machine ? null : spare);
+        context.log.trySnapshotsWith(TrialRestore.of(spare == machine ? null : spare, context.log::report));
         return machine;
     }
 

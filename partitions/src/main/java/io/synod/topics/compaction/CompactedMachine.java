@@ -189,6 +189,12 @@ public final class CompactedMachine implements ReplicatedStateMachine, AutoClose
     }
 
     @Override
+    public boolean needsTrialRestore()
+    {
+        return false;
+    }
+
+    @Override
     public Snapshot snapshot()
     {
         // The active segment is now sealed, and may be worth cleaning.

@@ -372,6 +372,12 @@ final class PartitionMachine implements MessagingMachine
     }
 
     @Override
+    public boolean needsTrialRestore()
+    {
+        return false;
+    }
+
+    @Override
     public Snapshot snapshot()
     {
         final FieldWriter own = new FieldWriter().writeByte(FORMAT);

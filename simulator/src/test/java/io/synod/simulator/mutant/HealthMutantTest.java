@@ -10,6 +10,7 @@ import org.junit.jupiter.api.TestFactory;
 
 import io.synod.machine.TrialRestoreTest;
 import io.synod.simulator.MachineFaultsRun;
+import io.synod.simulator.UntriedSnapshotsRun;
 import io.synod.testkit.LongForm;
 
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -28,7 +29,14 @@ final class HealthMutantTest
             "return spare != null;", "return spare != null && (!isSpareUsed || failure != null);"),
         Mutant.of("A trial ignores the digest", RULE, TRIAL, "spare.newSample().agreesWith(expected) ?", "true ?"),
         Mutant.of("A snapshot that is too long to try is kept", RULE, TRIAL,
-            "        {\n            throw withoutHeap(expected);", "        {\n            return;"));
+            "        {\n            throw withoutHeap(expected);", "        {\n            return;"),
+        Mutant.of("A snapshot is kept if the spare instance shares the real state", RULE, TRIAL,
+            "            requireNeedless(machine);\n", ""),
+        Mutant.of("A snapshot that its service could not verify is kept", RULE, "machine/MachineState.java",
+            "snapshot itself.\n        requireProof();", "snapshot itself."));
+    private static final List<Mutant> OF_UNTRIED = List.of(
+        Mutant.of("The log is truncated up to a snapshot that nobody has restored", "H8", TRIAL,
+            "!isWaived && machine.needsTrialRestore()", "false"));
 
     @Test
     void findsNothingInTheUnchangedCode()
@@ -37,6 +45,7 @@ final class HealthMutantTest
         for (long seed = first; seed < first + SEEDS; seed++)
         {
             assertNull(MachineFaultsRun.run(seed).failure(), "seed " + seed);
+            assertNull(UntriedSnapshotsRun.run(seed).failure(), "seed " + seed);
         }
     }
 
@@ -44,6 +53,7 @@ final class HealthMutantTest
     List<DynamicTest> killsEveryMutant()
     {
         return MutantSuite.of(getClass(), MutantGroup.of(MachineFaultsRun.class, HealthMutants.ALL, WORST_LIMIT),
-            MutantGroup.of(TrialRestoreTest.class, OF_TRIALS, 1));
+            MutantGroup.of(TrialRestoreTest.class, OF_TRIALS, 1),
+            MutantGroup.of(UntriedSnapshotsRun.class, OF_UNTRIED, WORST_LIMIT));
     }
 }

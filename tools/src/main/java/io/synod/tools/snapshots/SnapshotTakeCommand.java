@@ -142,7 +142,8 @@ final class SnapshotTakeCommand extends ClientCommand
         {
             case WRITTEN -> "snapshot up to sequence " + StatusFormat.number(answer.sequence()) + " written, " +
                 StatusFormat.bytes(answer.length());
-            case UNSUPPORTED -> "no snapshot: its state machine does not implement 'snapshot'";
+            case UNSUPPORTED -> "no snapshot: its state machine does not implement 'snapshot', or needs a trial " +
+                "restore: see 'synod doctor'";
             case BUSY -> "no snapshot: another one is being written; try again when 'synod status' shows it";
             case NONE -> "no snapshot: nothing is decided yet, or its journal is full";
             case DISK_FULL -> "no snapshot: its disk is full; free space on the disk that holds its --dir";

@@ -125,7 +125,15 @@ public enum AlarmKind
         "cannot migrate a service's state",
         "the new version is not activated; the active one keeps running, and the members can still be rolled back",
         "deploy a build with a corrected migration and the same version, or roll back. If you correct the data " +
-        "instead, the members try again automatically");
+        "instead, the members try again automatically"),
+
+    /** The state machine's snapshots need a trial restore, and there is no spare instance for it. */
+    SNAPSHOT_UNTRIED(
+        "cannot try its state machine's snapshots",
+        "it takes none, so its log is not truncated, and grows until the disk is full; nothing is lost",
+        "pass the state machine with stateMachineFactory (in Spring, give its bean the scope prototype), or return " +
+        "true from MachineKind.allowsTrial. If there can be no second instance, test the snapshots yourself, and " +
+        "return false from needsTrialRestore");
 
     private static final AlarmKind[] ALL = values();
 

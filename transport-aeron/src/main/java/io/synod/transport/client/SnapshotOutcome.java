@@ -13,7 +13,7 @@ public enum SnapshotOutcome
     /** The snapshot is written. */
     WRITTEN,
 
-    /** The member's state machine does not support snapshots. */
+    /** The member's state machine does not support snapshots, or they need a trial restore that is impossible. */
     UNSUPPORTED,
 
     /** The disk is full. */

@@ -14,7 +14,7 @@ public enum TruncationBlocker
     WHOLE_LOG("it retains its entire log: to delete old commands, set retention.bytes and restart it"),
 
     /** The state machine takes no snapshots, so it needs the whole log. */
-    MACHINE("it retains its entire log, because its state machine takes no snapshots"),
+    MACHINE("it retains its entire log, because its state machine takes no snapshots, or they cannot be tried"),
 
     /** The retention options require the rest of the log. */
     OPTIONS("retention.bytes or retention.age retains the rest of its log: lower them, and restart it"),
