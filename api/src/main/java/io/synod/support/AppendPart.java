@@ -13,6 +13,12 @@ public record AppendPart(byte[] subject, byte[] command, long unlessAfter, boole
 {
     public static final long UNCONDITIONAL = -1;
 
+    /** Whether the command has neither a subject nor a condition. */
+    public boolean isPlain()
+    {
+        return subject.length == 0 && unlessAfter == UNCONDITIONAL;
+    }
+
     /** Throws if a sequence cannot be that of a condition. */
     public static long checkSequence(final long sequence)
     {

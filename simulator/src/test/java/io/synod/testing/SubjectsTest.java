@@ -319,6 +319,13 @@ class SubjectsTest
     }
 
     @Test
+    void aCommandWithoutASubjectOrConditionMayBeAsLongAsAnyOther() throws Exception
+    {
+        final long sequence = client.publish(Append.of(new byte[1 << 20])).get();
+        assertEquals(sequence + 1, client.endSequence().get());
+    }
+
+    @Test
     void aNewLeaderFindsOldSubjectsUntilItsTableIsFull() throws Exception
     {
         // The table has 2 MiB / 128 subjects in each of its two generations.

@@ -16,6 +16,7 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.client.TaggedCommands;
 import io.synod.client.aeron.RemoteClient;
 import io.synod.protocol.CommandList;
+import io.synod.support.AppendPart;
 
 /**
  * A command, an atomic append or a query, for a {@link RequestQueue}.
@@ -115,6 +116,11 @@ public final class Request<T>
     public static Request<Long> tagged(final Append append)
     {
         final int count = Objects.requireNonNull(append, "append must not be null").parts().size();
+        if (append.parts().stream().allMatch(AppendPart::isPlain))
+        {
+            // Without tags, the commands may be as long as any other.
+            return atomic(append.parts().stream().map(AppendPart::command).toList());
+        }
         final long length = TaggedCommands.lengthOf(append);
         if (count == 1 && length > MAX_LENGTH)
         {
