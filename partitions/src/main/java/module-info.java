@@ -16,7 +16,7 @@ module io.synod.partitions
     exports io.synod.messaging.codec to io.synod.kafka, io.synod.tools;
     exports io.synod.recovery to io.synod.tools;
     exports io.synod.recovery.copy to io.synod.tools;
-    exports io.synod.topics.compaction to io.synod.kafka, io.synod.tools;
+    exports io.synod.topics.compaction to io.synod.jdbc, io.synod.kafka, io.synod.tools;
     exports io.synod.topics.format to io.synod.kafka, io.synod.tools;
     exports io.synod.topics.lag to io.synod.tools;
     exports io.synod.topics.reading to io.synod.kafka;

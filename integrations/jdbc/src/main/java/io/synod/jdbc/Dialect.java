@@ -120,21 +120,33 @@ enum Dialect
     }
 
     /**
-     * Throws unless the sink knows this database's error codes. Without them, it would blame an error such as a missing
-     * table on each record in turn, and skip them all.
+     * Throws for an untested database, unless the settings allow it. They cannot allow skipping there: without the
+     * error codes, the sink would blame an error such as a missing table on each record in turn, and skip them all.
      */
-    static void requireKnownErrors(final Connection connection) throws SQLException
+    static void requireSupport(final Connection connection, final SinkSettings<?> settings) throws SQLException
     {
         final DatabaseMetaData database = connection.getMetaData();
         final String product = database.getDatabaseProductName();
         // MySQL's driver calls a MariaDB server "MySQL" too. Only the version string distinguishes the two.
-        if (of(connection) == OTHER ||
-            product.equals("MySQL") && !database.getDatabaseProductVersion().contains("MariaDB"))
+        final boolean isUntested = of(connection) == OTHER ||
+            product.equals("MySQL") && !database.getDatabaseProductVersion().contains("MariaDB");
+        if (isUntested && !settings.allowsUntested())
+        {
+            throw untested(product);
+        }
+        if (isUntested && settings.skipHandler() != null)
         {
             throw new SQLFeatureNotSupportedException("skipFailedRecords supports only PostgreSQL and MariaDB. On " +
                 product + ", the sink cannot distinguish a bad record from a missing table or privilege, and could " +
                 "skip every record. Remove the option, and handle bad records in the handler", "0A000");
         }
+    }
+
+    static SQLException untested(final String database)
+    {
+        return new SQLFeatureNotSupportedException("the sink is tested with PostgreSQL and MariaDB, not with " +
+            database + ", where a statement that commits can lose a batch without an error. Check 'Databases' in " +
+            "docs/reference/jdbc-sink.md, and then call SinkBuilder.allowUntestedDatabase()", "0A000");
     }
 
     void createTable(final Connection connection, final String table) throws SQLException

@@ -47,7 +47,7 @@ final class InvalidOffsets
             source.nameOf(found.partition(), sequence) + ": its offset " + cause.problem() + ". " +
             (moves.size() > 1 ? moves.size() + " partitions are affected. " : "") +
             "The database may have rows for records that the log no longer has. " +
-            (mayRepeat ? "An offset without a time goes back to the oldest record, which may repeat records. " : "") +
+            (mayRepeat ? "An offset without a time goes back to the first record, which may repeat records. " : "") +
             "To continue without skipping a record, start the sink again after you run: " + offsets.sqlToMove(moves),
             found.partition(), sequence, cause);
     }

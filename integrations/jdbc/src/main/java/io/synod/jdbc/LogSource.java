@@ -21,12 +21,17 @@ import io.synod.node.FutureLog;
 /** Presents a log to the sink as a single partition, which is always assigned to this instance. */
 final class LogSource<T> extends Source<Message<T>>
 {
+    private static final long PASS_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+
     private volatile OrderedLog log;
     private final Codec<T> codec;
     private Receiver<Message<T>> receiver;
     private CommandHandler handler;
     /** Null while paused. */
     private Subscription subscription;
+    /** The sequence after the last item, or where the subscription has started. */
+    private long nextSequence;
+    private long passedAtNs = System.nanoTime();
 
     LogSource(final OrderedLog log, final Codec<T> codec)
     {
@@ -52,10 +57,27 @@ final class LogSource<T> extends Source<Message<T>>
         receiver = newReceiver;
         final Codec<T> counting = counting(codec);
         handler = (sequence, timeNs, sessionId, buffer, offset, length) -> counting.handler(
-            message -> receiver.onItem(0, new Item<>(sequence, timeNs, message, null)),
-            failure -> receiver.onItem(0, new Item<>(sequence, timeNs, null, failure)))
+            message -> add(new Item<>(sequence, timeNs, message, null)),
+            failure -> add(new Item<>(sequence, timeNs, null, failure)))
             .onCommand(sequence, timeNs, sessionId, buffer, offset, length);
         receiver.onAssigned(0);
+    }
+
+    private void add(final Item<Message<T>> item)
+    {
+        nextSequence = item.sequence() + 1;
+        receiver.onItem(0, item);
+    }
+
+    /** Moves the offset past the commands that a filter has dropped, so that retention does not overtake it. */
+    private void passSkipped()
+    {
+        passedAtNs = System.nanoTime();
+        final LogPosition position = subscription.position(log);
+        if (position.nextSequence() > nextSequence)
+        {
+            add(new Item<>(position.nextSequence() - 1, position.timeNs(), null, null));
+        }
     }
 
     @Override
@@ -77,6 +99,10 @@ final class LogSource<T> extends Source<Message<T>>
             TimeUnit.NANOSECONDS.sleep(timeout.toNanos());
             return 0;
         }
+        if (System.nanoTime() - passedAtNs >= PASS_INTERVAL_NS)
+        {
+            passSkipped();
+        }
         try
         {
             return timeout.isZero() ? subscription.poll(limit) : subscription.poll(limit, timeout);
@@ -97,7 +123,8 @@ final class LogSource<T> extends Source<Message<T>>
     void seek(final int partition, final long sequence)
     {
         close();
-        subscription = log.subscribe(sequence == Offset.OLDEST ? Start.oldest() : Start.sequence(sequence), handler);
+        subscription = log.subscribe(Start.sequence(sequence), handler);
+        nextSequence = sequence;
     }
 
     @Override
@@ -106,6 +133,7 @@ final class LogSource<T> extends Source<Message<T>>
     {
         close();
         subscription = log.subscribe(position, handler);
+        nextSequence = position.nextSequence();
     }
 
     @Override

@@ -4,8 +4,8 @@ package io.synod.jdbc;
 import io.synod.LogPosition;
 
 /**
- * How far the sink has written a partition into the database. An offset is either a {@link LogPosition} or "the
- * beginning". The latter is valid in every log.
+ * How far the sink has written a partition into the database. An offset is either a {@link LogPosition} or the
+ * beginning, which is valid in every log.
  *
  * @param logId        the partition's log, or {@link LogPosition#UNKNOWN_LOG}.
  * @param nextSequence the next record to write, or {@link #OLDEST}.
@@ -14,7 +14,10 @@ import io.synod.LogPosition;
  */
 record Offset(int logId, long nextSequence, long lastTimeNs)
 {
-    /** A value of {@code nextSequence} that means the oldest record that retention has kept. */
+    /**
+     * A value of {@code nextSequence} for a sink that has no keys of a compacted partition, and starts with those that
+     * it has now. In any other log it means 1, because the sink cannot know what was retained when it was stored.
+     */
     static final long OLDEST = 0;
 
     /**

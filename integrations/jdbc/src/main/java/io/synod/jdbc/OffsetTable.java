@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
@@ -76,13 +75,11 @@ final class OffsetTable
      *
      * @return the number of partitions, from 0 on, that have a row.
      */
-    int create(final int partitions, final IntFunction<Offset> firstOffsets) throws SQLException
+    int create(final Source<?> source) throws SQLException, InterruptedException
     {
+        final int partitions = source.partitions();
         connect().setAutoCommit(true);
-        if (settings.skipHandler() != null)
-        {
-            Dialect.requireKnownErrors(connection);
-        }
+        Dialect.requireSupport(connection, settings);
         Map<Integer, Offset> stored;
         try
         {
@@ -97,7 +94,7 @@ final class OffsetTable
         {
             if (!stored.containsKey(partition))
             {
-                insert(partition, firstOffsets.apply(partition));
+                insert(partition, source.firstOffset(partition, settings.start()));
             }
         }
         if (!hasPositionColumn)
@@ -200,7 +197,7 @@ final class OffsetTable
     {
         connect();
         wasCommitSent = false;
-        transaction = Transaction.begin(connection, dialect);
+        transaction = Transaction.begin(connection, dialect, settings.allowsUntested());
         dialect.limitLockWaits(connection, TimeUnit.NANOSECONDS.toMillis(settings.stallTimeoutNs()));
         try
         {

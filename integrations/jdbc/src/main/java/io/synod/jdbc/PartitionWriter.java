@@ -91,7 +91,7 @@ final class PartitionWriter<R>
         {
             if (offset.isStart() || settings.isChosenStart(offset))
             {
-                source.seek(partition, offset.nextSequence());
+                source.seek(partition, source.sequenceOf(offset));
             }
             else
             {
@@ -200,9 +200,10 @@ final class PartitionWriter<R>
             throw InvalidOffsets.explain(settings, source, offsets, move, invalid);
         }
         isOffsetCertain = true;
-        if (pending.isEmpty() && stored.nextSequence() != Offset.OLDEST && stored.nextSequence() < firstSequence)
+        final long next = source.sequenceOf(stored);
+        if (pending.isEmpty() && next != Offset.OLDEST && next < firstSequence)
         {
-            throw failure(Reason.TRUNCATED, stored.nextSequence(), "retention has deleted all records before " +
+            throw failure(Reason.TRUNCATED, next, "retention has deleted all records before " +
                 firstSequence + ". To accept the loss, run: " + sqlToMove(stored, firstSequence), null);
         }
         if (pending.isEmpty() && stored.nextSequence() > 1 && stored.nextSequence() <= staleThrough)

@@ -29,12 +29,14 @@ final class Positions
     {
     }
 
+    /** Returns sequence 1 for {@link Start#oldest}, and for a time before the oldest retained record. */
     static Offset of(final OrderedLog log, final Start start)
     {
-        if (start.kind() == Start.Kind.OLDEST)
+        if (start.kind() == Start.Kind.OLDEST || start.equals(Start.beginning()))
         {
-            return before(log, Offset.OLDEST);
+            return before(log, 1);
         }
+        PositionChecks.refuseFutureTime(start);
         final long sequence;
         try (Subscription lookup = log.subscribe(start, IGNORE))
         {
@@ -44,8 +46,22 @@ final class Positions
         {
             return new Offset(log.logId(), sequence, LogPosition.UNKNOWN_TIME);
         }
-        // The lookup yields sequence 1 for a time before the oldest retained record.
-        return before(log, start.kind() == Start.Kind.TIME && sequence == 1 ? Offset.OLDEST : sequence);
+        return before(log, sequence);
+    }
+
+    /** Returns the oldest retained sequence of a log that is not empty; 1 if the cluster does not respond in time. */
+    static long oldestIn(final OrderedLog log) throws InterruptedException
+    {
+        try (Subscription first = log.subscribe(1, IGNORE))
+        {
+            first.returnOnSkip();
+            first.poll(1, TIMEOUT);
+            return 1;
+        }
+        catch (final LogTruncatedException deleted)
+        {
+            return deleted.firstSequence();
+        }
     }
 
     /** Whether the log has all records before a sequence; false if its leader does not respond in time. */

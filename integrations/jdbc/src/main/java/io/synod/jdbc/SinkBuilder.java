@@ -22,13 +22,14 @@ public final class SinkBuilder<R>
     private final String name;
     private final Supplier<Source<R>> sources;
     private String table = "synod_offsets";
-    private Start start = Start.oldest();
+    private Start start = Start.beginning();
     private int batchSize = 1000;
     private int attempts = 5;
     private int maxConsecutiveSkips = 100;
     private Duration stallTimeout = Duration.ofSeconds(10);
     private SkipHandler<R> skipHandler;
     private NamedLogs logs;
+    private boolean allowsUntested;
 
     SinkBuilder(final String name, final Supplier<Source<R>> sources)
     {
@@ -60,8 +61,9 @@ public final class SinkBuilder<R>
     }
 
     /**
-     * Sets where a sink starts if the database has no offset for it. The default is {@link Start#oldest}. A time in
-     * the future is the same as {@link Start#now}.
+     * Sets where a sink starts if the database has no offset for it. The default is {@link Start#beginning}, so the
+     * sink stops if retention has deleted a record. {@link Start#oldest} accepts only what is deleted before the first
+     * start. A new sink refuses a time in the future.
      */
     public SinkBuilder<R> from(final Start newStart)
     {
@@ -160,6 +162,16 @@ public final class SinkBuilder<R>
     }
 
     /**
+     * Lets the sink use a database other than PostgreSQL and MariaDB. There, a statement of the handler that commits
+     * the transaction, as DDL does on Oracle and H2, can lose a batch without an error.
+     */
+    public SinkBuilder<R> allowUntestedDatabase()
+    {
+        allowsUntested = true;
+        return this;
+    }
+
+    /**
      * Stores the sink's first offsets if it is new, and starts it.
      *
      * @param dataSource provides the sink's one connection, and a new one after a failure. Configure a socket timeout
@@ -167,7 +179,7 @@ public final class SinkBuilder<R>
      * @param handler    writes the records.
      * @return a running sink. Close it before its log.
      * @throws SQLException if the database is unreachable now, the table of offsets cannot be created or used, or the
-     *         database does not support {@link #skipFailedRecords}.
+     *         database is {@linkplain #allowUntestedDatabase untested}.
      * @throws InterruptedException if this thread is interrupted.
      * @throws SynodException if looking up the start or joining the group fails.
      */
@@ -176,8 +188,8 @@ public final class SinkBuilder<R>
     {
         Objects.requireNonNull(dataSource, "dataSource must not be null");
         Objects.requireNonNull(handler, "handler must not be null");
-        final SinkSettings<R> settings = new SinkSettings<>(
-            name, start, batchSize, attempts, maxConsecutiveSkips, stallTimeout.toNanos(), handler, skipHandler, logs);
+        final SinkSettings<R> settings = new SinkSettings<>(name, start, batchSize, attempts, maxConsecutiveSkips,
+            stallTimeout.toNanos(), handler, skipHandler, logs, allowsUntested);
         return new JdbcSink(settings, sources.get(), new OffsetTable(dataSource, table, settings));
     }
 

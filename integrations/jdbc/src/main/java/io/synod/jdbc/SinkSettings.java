@@ -8,7 +8,7 @@ import io.synod.Start;
 /** The options from a {@link SinkBuilder}. {@code skipHandler} and {@code logs} are null unless they were set. */
 record SinkSettings<R>(
     String name, Start start, int batchSize, int attempts, int maxConsecutiveSkips, long stallTimeoutNs,
-    BatchHandler<R> handler, SkipHandler<R> skipHandler, NamedLogs logs)
+    BatchHandler<R> handler, SkipHandler<R> skipHandler, NamedLogs logs, boolean allowsUntested)
 {
     /**
      * Whether the offset is still the start sequence that the application chose with {@link SinkBuilder#from}. Such an

@@ -60,7 +60,7 @@ final class SinkTask<R> implements Source.Receiver<R>, ListenerLoop.Task
 
     void open() throws SQLException, InterruptedException
     {
-        rows = offsets.create(source.partitions(), partition -> Positions.of(source.log(partition), settings.start()));
+        rows = offsets.create(source);
         addRows();
         source.open(this);
     }

@@ -12,6 +12,7 @@ import io.synod.LogPosition;
 import io.synod.NamedLogs;
 import io.synod.OrderedLog;
 import io.synod.PositionException;
+import io.synod.Start;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.support.Causes;
@@ -61,6 +62,31 @@ abstract class Source<R>
 
     /** Any thread may call this. */
     abstract OrderedLog log(int partition);
+
+    boolean isCompacted()
+    {
+        return false;
+    }
+
+    /** Returns the offset of a new sink. Retention that passes it later stops the sink, whatever the start was. */
+    final Offset firstOffset(final int partition, final Start start) throws InterruptedException
+    {
+        final OrderedLog log = log(partition);
+        final Offset offset = Positions.of(log, start);
+        final boolean acceptsLoss = start.kind() == Start.Kind.OLDEST || start.kind() == Start.Kind.TIME;
+        if (!acceptsLoss || !offset.isStart() || !Positions.hasReached(log, 2, Positions.TIMEOUT.toNanos()))
+        {
+            return offset;
+        }
+        return new Offset(
+            log.logId(), isCompacted() ? Offset.OLDEST : Positions.oldestIn(log), LogPosition.UNKNOWN_TIME);
+    }
+
+    /** Returns the sequence at which to read from an offset, or {@link Offset#OLDEST}. */
+    final long sequenceOf(final Offset offset)
+    {
+        return isCompacted() ? offset.nextSequence() : Math.max(1, offset.nextSequence());
+    }
 
     abstract void open(Receiver<R> receiver) throws InterruptedException;
 

@@ -24,6 +24,7 @@ import io.synod.topics.Topic;
 import io.synod.topics.TopicConsumer;
 import io.synod.topics.TopicRecord;
 import io.synod.topics.Topics;
+import io.synod.topics.compaction.Compaction;
 
 /** Reads those partitions of a topic that the consumer group assigns to this instance of the sink. */
 final class TopicSource<T> extends Source<TopicRecord<T>> implements AssignmentListener
@@ -68,6 +69,12 @@ final class TopicSource<T> extends Source<TopicRecord<T>> implements AssignmentL
     OrderedLog log(final int partition)
     {
         return topic.partitionLog(partition);
+    }
+
+    @Override
+    boolean isCompacted()
+    {
+        return Compaction.isOn(topic.info().options());
     }
 
     @Override

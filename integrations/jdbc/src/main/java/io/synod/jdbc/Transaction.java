@@ -18,7 +18,8 @@ record Transaction(Connection connection, String xid)
     /** MariaDB's "not supported yet", with which a Galera cluster rejects XA. */
     private static final int NOT_SUPPORTED = 1235;
 
-    static Transaction begin(final Connection connection, final Dialect dialect) throws SQLException
+    static Transaction begin(final Connection connection, final Dialect dialect, final boolean allowsUntested)
+        throws SQLException
     {
         connection.setAutoCommit(false);
         if (dialect == Dialect.MARIADB)
@@ -34,6 +35,10 @@ record Transaction(Connection connection, String xid)
                 if (ex.getErrorCode() != NOT_SUPPORTED)
                 {
                     throw ex;
+                }
+                if (!allowsUntested)
+                {
+                    throw Dialect.untested("a server that rejects XA, such as a Galera cluster");
                 }
             }
         }

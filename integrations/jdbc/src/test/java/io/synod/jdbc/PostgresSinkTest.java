@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLTransientException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -17,6 +18,7 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import io.synod.Append;
 import io.synod.Codec;
 import io.synod.LogPosition;
 import io.synod.Message;
@@ -148,14 +150,16 @@ class PostgresSinkTest extends AnyDatabaseTests
     }
 
     @Test
-    void refusesToSkipOnAnUntestedDatabase() throws Exception
+    void usesAnUntestedDatabaseOnlyIfAllowedAndNeverSkipsThere() throws Exception
     {
         final DataSource unknown = Ledger.renamed(dataSource, "Microsoft SQL Server");
+        assertTrue(assertThrows(SQLFeatureNotSupportedException.class,
+            () -> builder().start(unknown, Ledger::writeMessages).close()).getMessage().contains("allowUntested"));
         final String message = assertThrows(SQLFeatureNotSupportedException.class,
-            () -> skipping().start(unknown, Ledger::writeMessages).close()).getMessage();
+            () -> skipping().allowUntestedDatabase().start(unknown, Ledger::writeMessages).close()).getMessage();
         assertTrue(message.contains("skipFailedRecords") && message.contains("Microsoft SQL Server"), message);
         append(3);
-        try (JdbcSink sink = builder().start(unknown, Ledger::writeMessages))
+        try (JdbcSink sink = builder().allowUntestedDatabase().start(unknown, Ledger::writeMessages))
         {
             assertWritesAll(sink);
         }
@@ -190,6 +194,9 @@ class PostgresSinkTest extends AnyDatabaseTests
             .option("limits.maxBatchLength", "64k").option("limits.maxCommandLength", "32k").start())
         {
             final SynodClient log = other.newClient();
+            JdbcSink.ofLog("early", log, Codec.utf8()).from(Start.oldest()).start(dataSource, Ledger::writeMessages)
+                .close();
+            assertEquals(List.of("1"), database.column("select next_sequence from synod_offsets"));
             append(1);
             try (JdbcSink sink = builder().start(dataSource, Ledger::writeMessages))
             {
@@ -206,8 +213,53 @@ class PostgresSinkTest extends AnyDatabaseTests
             assertEquals(Reason.TRUNCATED, gap.reason());
             assertEquals(last + 1, gap.sequence());
             assertTrue(gap.getMessage().contains("run: update synod_offsets set next_sequence"), gap::getMessage);
+            assertOnlyANewSinkFromTheOldestPassesTheGap(log);
             Ledger.assertHolds(database, texts);
         }
+    }
+
+    private void assertOnlyANewSinkFromTheOldestPassesTheGap(final SynodClient log) throws Exception
+    {
+        // Release 1.1.0 stores 0 for a sink that has written nothing.
+        database.execute("insert into synod_offsets (sink, partition_id, next_sequence, last_time_ns, session_id) " +
+            "values ('old', 0, 0, 0, 0)");
+        for (final SinkBuilder<Message<byte[]>> builder : List.of(JdbcSink.ofLog("new", log, Codec.bytes()),
+            JdbcSink.ofLog("early", log, Codec.bytes()).from(Start.oldest()),
+            JdbcSink.ofLog("old", log, Codec.bytes()).from(Start.oldest())))
+        {
+            try (JdbcSink sink = builder.start(dataSource, (connection, messages) -> {}))
+            {
+                assertEquals(Reason.TRUNCATED, assertInstanceOf(SinkException.class, failureOf(sink)).reason());
+            }
+        }
+        try (JdbcSink sink =
+            JdbcSink.ofLog("late", log, Codec.bytes()).from(Start.oldest()).start(dataSource, (connection, all) -> {}))
+        {
+            assertTrue(sink.awaitWritten(log.append(new byte[1]).get(), Ledger.LONG));
+        }
+    }
+
+    @Test
+    void anIdleSinkOnAFilteredLogPassesWhatItDidNotGet() throws Exception
+    {
+        try (JdbcSink sink = filtered("shown").start(dataSource, Ledger::writeMessages))
+        {
+            final long hidden = client.publish(Append.to("hidden", "hidden", Codec.utf8())).get();
+            assertTrue(sink.awaitWritten(hidden, Ledger.LONG));
+            assertEquals(List.of(Positions.before(client, hidden + 1).text()),
+                database.column("select log_position from synod_offsets"));
+        }
+        texts.add("shown");
+        last = client.publish(Append.to("shown", "shown", Codec.utf8())).get();
+        try (JdbcSink sink = filtered("shown").start(dataSource, Ledger::writeMessages))
+        {
+            assertWritesAll(sink);
+        }
+    }
+
+    private SinkBuilder<Message<String>> filtered(final String... patterns)
+    {
+        return JdbcSink.ofLog("ledger", client.filter(patterns), Codec.utf8()).from(Start.sequence(first));
     }
 
     private SinkException stopOf(final SynodClient log) throws Exception
@@ -308,6 +360,8 @@ class PostgresSinkTest extends AnyDatabaseTests
     @Test
     void rejectsBadSettings()
     {
+        assertThrows(IllegalArgumentException.class, () ->
+            builder().from(Start.time(Instant.now().plusSeconds(600))).start(dataSource, Ledger::writeMessages));
         assertThrows(IllegalArgumentException.class, () -> JdbcSink.ofLog("it's", client, Codec.utf8()));
         assertThrows(IllegalArgumentException.class, () -> JdbcSink.ofLog("a\\", client, Codec.utf8()));
         assertThrows(IllegalArgumentException.class, () -> builder().table("a; b"));

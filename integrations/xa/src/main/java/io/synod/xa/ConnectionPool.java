@@ -35,6 +35,7 @@ final class ConnectionPool implements DataSource
 
     private final String name;
     private final XADataSource source;
+    private final boolean allowsUntested;
     private final int size;
     private final Function<PooledConnection, XAResource> resourceOf;
     private final Semaphore permits;
@@ -87,11 +88,13 @@ final class ConnectionPool implements DataSource
     ConnectionPool(
         final String name,
         final XADataSource source,
+        final boolean allowsUntested,
         final int size,
         final Function<PooledConnection, XAResource> resourceOf)
     {
         this.name = name;
         this.source = source;
+        this.allowsUntested = allowsUntested;
         this.size = size;
         this.resourceOf = resourceOf;
         permits = new Semaphore(size, true);
@@ -158,13 +161,27 @@ final class ConnectionPool implements DataSource
                 }
                 next.discard();
             }
-            return PooledConnection.open(source);
+            return open();
         }
         catch (final Throwable ex)
         {
             permits.release();
             throw ex;
         }
+    }
+
+    /** Recovery accepts any database, because the branches that it has prepared must be finished. */
+    private PooledConnection open() throws SQLException
+    {
+        final PooledConnection opened = PooledConnection.open(source);
+        if (opened.dialect == Dialect.OTHER && !allowsUntested)
+        {
+            opened.close();
+            throw new SQLFeatureNotSupportedException("'" + name + "' is neither PostgreSQL nor MariaDB, and other " +
+                "databases can lose half of a transaction without an error. Check the requirements in " +
+                "docs/reference/xa.md, and then add it with untestedDatabase instead of database", "0A000");
+        }
+        return opened;
     }
 
     private void acquire() throws SQLException

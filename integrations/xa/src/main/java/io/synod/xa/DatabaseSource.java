@@ -21,7 +21,6 @@ final class DatabaseSource implements Recovery.Source
 
     private final XADataSource source;
     private PooledConnection open;
-    private boolean hasWarned;
 
     DatabaseSource(final XADataSource source)
     {
@@ -39,13 +38,6 @@ final class DatabaseSource implements Recovery.Source
         catch (final SQLFeatureNotSupportedException ex)
         {
             DecisionLog.LOG.log(Level.DEBUG, "recovery has no timeout with this driver", ex);
-        }
-        if (open.dialect == Dialect.OTHER && !hasWarned)
-        {
-            hasWarned = true;
-            DecisionLog.LOG.log(Level.WARNING, "synod-xa is tested only with PostgreSQL and MariaDB, not with " +
-                open.connection.getMetaData().getDatabaseProductName() + ": check the requirements under " +
-                "'Supported databases' in docs/programming/xa.md");
         }
         return open.resource;
     }

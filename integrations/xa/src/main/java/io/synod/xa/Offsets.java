@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.xa;
 
-import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,7 +8,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.synod.LogPosition;
+import io.synod.SynodException;
 import io.synod.branches.BranchKeys;
+import io.synod.failure.Reason;
 import io.synod.store.Condition;
 import io.synod.store.KeyValue;
 import io.synod.store.Op;
@@ -30,8 +31,8 @@ final class Offsets
 
     private final Store store;
     private final BranchKeys keys;
-    /** For each consumer, the last restore for which a warning was logged. */
-    private final Map<String, Long> warnedRestores = new ConcurrentHashMap<>();
+    /** For each consumer, the last restore that {@link #mayRepeat} has reported to the application. */
+    private final Map<String, Long> reportedRestores = new ConcurrentHashMap<>();
 
     Offsets(final Store store, final BranchKeys keys)
     {
@@ -79,31 +80,37 @@ final class Offsets
 
     CompletableFuture<Boolean> mayRepeat(final String consumer)
     {
-        return store.get(keys.offset(consumer)).thenCompose(offset -> checkRestore(consumer, offset));
+        return store.get(keys.offset(consumer)).thenCompose(this::restoreOf).thenApply(restoredAt ->
+        {
+            if (restoredAt != 0)
+            {
+                reportedRestores.put(consumer, restoredAt);
+            }
+            return restoredAt != 0;
+        });
     }
 
     private CompletableFuture<Optional<KeyValue>> read(final String consumer)
     {
-        return store.get(keys.offset(consumer))
-            .thenCompose(offset -> checkRestore(consumer, offset).thenApply(ignored -> offset));
+        return store.get(keys.offset(consumer)).thenCompose(offset -> restoreOf(offset).thenApply(restoredAt ->
+        {
+            if (restoredAt != 0 && !restoredAt.equals(reportedRestores.get(consumer)))
+            {
+                throw new SynodException(Reason.CLUSTER_REPLACED, "the store was restored from a backup in which the " +
+                    "consumer '" + consumer + "' has " +
+                    offset.map(found -> "the offset " + found.text()).orElse("no offset") + ". If it committed " +
+                    "transactions after that backup, it would apply their records to the databases again. Call " +
+                    "mayRepeat(consumer) first, and check for repeats if it returns true");
+            }
+            return offset;
+        }));
     }
 
-    /** Returns whether a restore from a backup may have moved the offset back, and warns of that once per restore. */
-    private CompletableFuture<Boolean> checkRestore(final String consumer, final Optional<KeyValue> offset)
+    /** Returns the revision of the restore that may have moved the offset back, or 0 if there is none. */
+    private CompletableFuture<Long> restoreOf(final Optional<KeyValue> offset)
     {
         return store.capacity().thenApply(capacity ->
-        {
-            final Long restoredAt = capacity.restoredAt();
-            final boolean mayRepeat = restoredAt != 0 && offset.map(KeyValue::revision).orElse(0L) <= restoredAt;
-            if (mayRepeat && !restoredAt.equals(warnedRestores.put(consumer, restoredAt)))
-            {
-                DecisionLog.LOG.log(Level.WARNING, "the store was restored from a backup in which the consumer '" +
-                    consumer + "' has " + offset.map(found -> "the offset " + found.text()).orElse("no offset") +
-                    ". If it committed transactions after that backup, their records are delivered again, although " +
-                    "the databases have their changes: check for repeats");
-            }
-            return mayRepeat;
-        });
+            offset.map(KeyValue::revision).orElse(0L) <= capacity.restoredAt() ? capacity.restoredAt() : 0);
     }
 
     static Condition isAt(final BranchKeys keys, final String consumer, final long offset)

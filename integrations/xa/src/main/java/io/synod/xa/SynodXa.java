@@ -3,12 +3,14 @@ package io.synod.xa;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -95,7 +97,8 @@ public final class SynodXa implements AutoCloseable
         builder.logs.forEach((name, target) -> relays.put(name, new Worker("synod-xa-relay-" + name,
             new Relay(coordinator, name, target, () -> relays.get(name).wake()), builder.scanIntervalNs)));
         builder.databases.forEach((name, source) -> pools.put(name, new ConnectionPool(name, source,
-            builder.maxConnections, pooled -> new GuardedResource(coordinator, name, pooled.resource, pooled))));
+            builder.untested.contains(name), builder.maxConnections,
+            pooled -> new GuardedResource(coordinator, name, pooled.resource, pooled))));
     }
 
     /**
@@ -207,8 +210,8 @@ public final class SynodXa implements AutoCloseable
 
     /**
      * Reads a consumer's position, linearizably. Pass it to {@link io.synod.Start#position(LogPosition)} or
-     * {@code Assignment.seek}, which check that it belongs to the log. Logs a warning if {@link #mayRepeat}
-     * is true for the consumer.
+     * {@code Assignment.seek}, which check that it belongs to the log. After a restore of the store, the future fails
+     * with {@code CLUSTER_REPLACED} until {@link #mayRepeat} has told the application that records may be repeated.
      *
      * @param consumer as given to {@link StoreBranch#advance(String, LogPosition, LogPosition)}.
      * @return the position that the last committed transaction has set, or sequence 1 if there was none. An offset that
@@ -220,8 +223,8 @@ public final class SynodXa implements AutoCloseable
     }
 
     /**
-     * Reads a consumer's offset as a bare number, linearizably. For a Synod log or topic use {@link #position}. Logs a
-     * warning if {@link #mayRepeat} is true for the consumer.
+     * Reads a consumer's offset as a bare number, linearizably. For a Synod log or topic use {@link #position}. After a
+     * restore, it fails like that method.
      *
      * @param consumer as given to {@link StoreBranch#advance(String, long, long)}.
      * @return the offset that the last committed transaction has set; 0 if there was none.
@@ -233,7 +236,8 @@ public final class SynodXa implements AutoCloseable
 
     /**
      * Finds out whether a restore of the store may have reset a consumer's offset. The databases keep their changes, so
-     * the consumer would then repeat the records that it handled after the backup. Ask before you resume.
+     * the consumer would then repeat the records that it handled after the backup. Once this method has returned
+     * true, this instance lets the consumer read its position.
      *
      * @param consumer as given to {@link StoreBranch#advance(String, LogPosition, LogPosition)}.
      * @return whether the store was restored, and no transaction has advanced this offset since. That includes a new
@@ -327,6 +331,7 @@ public final class SynodXa implements AutoCloseable
         private final Store store;
         private final BranchKeys keys;
         private final Map<String, XADataSource> databases = new LinkedHashMap<>();
+        private final Set<String> untested = new HashSet<>();
         private final Map<String, Supplier<Recovery.Source>> sources = new LinkedHashMap<>();
         private final Map<String, OrderedLog> logs = new LinkedHashMap<>();
         private Duration leaseTtl = Duration.ofSeconds(10);
@@ -341,10 +346,11 @@ public final class SynodXa implements AutoCloseable
         }
 
         /**
-         * Adds a database. It need not be reachable yet.
+         * Adds a PostgreSQL or MariaDB database. It need not be reachable yet. For any other database, {@code
+         * getConnection} fails; see {@link #untestedDatabase}.
          *
          * @param name   must denote the same database in every process of the application, for as long as branches may
-         *               be in doubt. PostgreSQL and MariaDB are supported; the manual says what happens with others.
+         *               be in doubt.
          * @param source the driver's own data source, not a pool. Its user must be able to list and finish the prepared
          *               transactions of the other processes.
          * @return this builder.
@@ -354,6 +360,19 @@ public final class SynodXa implements AutoCloseable
             Objects.requireNonNull(source, "source must not be null");
             add(name, () -> new DatabaseSource(source));
             databases.put(name, source);
+            return this;
+        }
+
+        /**
+         * Like {@link #database}, for a database of any kind. Unless it meets the requirements in the manual, it can
+         * lose its half of a committed transaction without an error.
+         *
+         * @return this builder.
+         */
+        public Builder untestedDatabase(final String name, final XADataSource source)
+        {
+            database(name, source);
+            untested.add(name);
             return this;
         }
 

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import java.util.logging.Logger;
 
@@ -108,10 +109,12 @@ class RestoreTest
 
         restore();
         Await.until(() -> xa.status().isRegistered(), xa::status);
+        assertTrue(assertThrows(ExecutionException.class, xa.position(CONSUMER)::get).getMessage()
+            .contains("'billing' has the offset 2"));
+        assertThrows(ExecutionException.class, xa.offset(CONSUMER)::get);
+        assertTrue(xa.mayRepeat(CONSUMER).get());
         assertEquals(inBackup, xa.position(CONSUMER).get());
         assertEquals(2, xa.offset(CONSUMER).get());
-        assertEquals(1, logged.stream().filter(line -> line.contains("'billing' has the offset 2")).count());
-        assertTrue(xa.mayRepeat(CONSUMER).get());
         assertTrue(xa.mayRepeat("missing in the backup").get());
         Commands.synod(members, "xa", "list").check(0, "consumer 'billing' has the offset 2 from a backup");
 

@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 import javax.sql.DataSource;
+import javax.sql.XADataSource;
 import javax.tools.ToolProvider;
 import javax.transaction.xa.XAException;
 
@@ -126,6 +127,21 @@ class SynodXaTest
             .database(Bank.MARIADB, Taps.resources(Bank.source(bank.mariaDb.url()), tapOf(Bank.MARIADB)))
             .leaseTtl(Duration.ofMinutes(10)).scanInterval(Duration.ofMillis(200)).maxConnections(2).start();
         manager = xa.transactionManager();
+    }
+
+    @Test
+    void anUntestedDatabaseMustBeAddedAsSuch() throws Exception
+    {
+        final XADataSource unknown = Taps.renamed(Bank.source(bank.postgres.url()), "H2");
+        xa.close();
+        xa = SynodXa.builder(store, "untested").database("refused", unknown).untestedDatabase("allowed", unknown)
+            .start();
+        assertTrue(assertThrows(SQLException.class, xa.dataSource("refused")::getConnection).getMessage()
+            .contains("untestedDatabase"));
+        try (Connection connection = xa.dataSource("allowed").getConnection())
+        {
+            assertTrue(connection.isValid(60));
+        }
     }
 
     private Taps.Tap tapOf(final String name)

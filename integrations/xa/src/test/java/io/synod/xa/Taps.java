@@ -4,8 +4,11 @@ package io.synod.xa;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 
 import javax.sql.XAConnection;
 import javax.sql.XADataSource;
@@ -61,6 +64,21 @@ final class Taps
     {
         final Object future = new CompletableFuture<>();
         return future;
+    }
+
+    /** Makes a database report another product name. */
+    static XADataSource renamed(final XADataSource source, final String product)
+    {
+        return replacing(XADataSource.class, source, "getXAConnection", physical ->
+            replacing(XAConnection.class, (XAConnection)physical, "getConnection", connection ->
+            replacing(Connection.class, (Connection)connection, "getMetaData", data ->
+            replacing(DatabaseMetaData.class, (DatabaseMetaData)data, "getDatabaseProductName", name -> product))));
+    }
+
+    private static <T> T replacing(
+        final Class<T> type, final T target, final String name, final UnaryOperator<Object> result)
+    {
+        return tap(type, target, (method, call) -> name.equals(method) ? result.apply(call.call()) : call.call());
     }
 
     /** Taps the XA resources of a data source. */
