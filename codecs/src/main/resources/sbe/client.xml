@@ -105,6 +105,7 @@
     <sbe:message name="SavePosition" id="13" description="Moves or removes the position of a named subscription; the leader answers, when it is decided">
         <field name="nonce" id="1" type="int64" description="Comes back in the answer"/>
         <field name="nextSequence" id="2" type="Sequence" description="The next that it needs; none removes the name"/>
+        <field name="filterId" id="4" type="int64" sinceVersion="7" description="Of the reader's filter, which the name keeps; 0 if no reader asks"/>
         <data name="name" id="3" type="body" description="1 to 64 printable ASCII characters without blanks"/>
     </sbe:message>
 

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.support;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.TreeSet;
 
 import org.agrona.DirectBuffer;
 
@@ -12,6 +14,8 @@ public final class SubjectFilter
 {
     public static final int MAX_PATTERNS = 256;
     public static final int MAX_LENGTH = 4096;
+    /** Stands for the {@link #id} of a reader that gets all commands. */
+    public static final long NO_FILTER_ID = 1;
 
     private final String text;
     private final byte[][] names;
@@ -97,6 +101,17 @@ public final class SubjectFilter
     public byte[] encode()
     {
         return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /**
+     * Returns a negative hash of the set of patterns, whatever their order. Named subscriptions store it, so its
+     * definition must not change.
+     */
+    public long id()
+    {
+        final String set = String.join("\n", new TreeSet<>(Arrays.asList(patterns())));
+        final byte[] hash = MessageDigests.sha256().digest(set.getBytes(StandardCharsets.UTF_8));
+        return ByteBuffer.wrap(hash).getLong() | Long.MIN_VALUE;
     }
 
     public long fromSequence()

@@ -4,6 +4,7 @@ package io.synod.client;
 import io.synod.annotation.Internal;
 import io.synod.client.AdminRequests.Positioned;
 import io.synod.protocol.Proposal;
+import io.synod.session.SavedPositions;
 import io.synod.transport.client.RequestOutbox;
 import io.synod.transport.client.SavedPosition;
 
@@ -18,13 +19,21 @@ public final class PositionSaver
     public static final long REMOVE = 0;
 
     private final ClientCore core;
+    private final long filterId;
     private SavedPosition saved;
     private long refusal;
 
-    /** Creates a saver. Its requests replace any other request of {@link ClientCore#admin}. */
+    /** Creates a saver that states no filter. Its requests replace any other request of {@link ClientCore#admin}. */
     public PositionSaver(final ClientCore core)
     {
+        this(core, SavedPositions.ANY_FILTER);
+    }
+
+    /** Creates the saver of a reader. The leader refuses its positions if the name has another filter. */
+    public PositionSaver(final ClientCore core, final long filterId)
+    {
         this.core = core;
+        this.filterId = filterId;
     }
 
     /** Saves the next sequence that a subscription needs, replacing any position that is not yet saved. */
@@ -43,7 +52,7 @@ public final class PositionSaver
             refusal = Proposal.OLDER_MEMBER;
             core.admin().cancel();
         }
-        return isWaiting() && leader.sendSavePosition(nonce, name, nextSequence);
+        return isWaiting() && leader.sendSavePosition(nonce, name, nextSequence, filterId);
     }
 
     private boolean onReply(final int memberId, final Positioned reply)
@@ -55,7 +64,7 @@ public final class PositionSaver
         }
         // These results end the request. Any other is retried: a full journal, for example, may have space later.
         return refusal == 0 || refusal == Proposal.SUBSCRIPTION_LIMIT || refusal == Proposal.OLDER_MEMBER ||
-            refusal == Proposal.NOT_OWNER;
+            refusal == Proposal.NOT_OWNER || refusal == Proposal.OTHER_FILTER;
     }
 
     /** Whether a position is waiting to be saved. None is saved once the cluster has been replaced. */

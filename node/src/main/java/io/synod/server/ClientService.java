@@ -249,13 +249,14 @@ public final class ClientService implements RunInbox
     }
 
     @Override
-    public void onSavePosition(final long connectionId, final long nonce, final String name, final long nextSequence)
+    public void onSavePosition(
+        final long connectionId, final long nonce, final String name, final long nextSequence, final long filterId)
     {
         final Connection connection = connections.served(connectionId);
         if (connection != null)
         {
             final Claimant claimant = services.claimant();
-            requestPosition(connection, nonce, name, () -> positions.propose(name, nextSequence, claimant));
+            requestPosition(connection, nonce, name, () -> positions.propose(name, nextSequence, filterId, claimant));
         }
     }
 

@@ -416,13 +416,13 @@ public final class RightsCheck implements RunInbox
 
     @Override
     public void onSavePosition(
-        final long connectionId, final long nonce, final String name, final long nextSequence)
+        final long connectionId, final long nonce, final String name, final long nextSequence, final long filterId)
     {
         final boolean isRemoval = nextSequence == SubscriptionDescriptor.REMOVED;
         if (begin(connectionId) && (isRemoval && scope.allows(sender.party(), Right.ADMINISTER) ?
             mayAdminister("subscription '" + name + "' removed") : mayReadLog()))
         {
-            next.onSavePosition(connectionId, nonce, name, nextSequence);
+            next.onSavePosition(connectionId, nonce, name, nextSequence, filterId);
         }
     }
 

@@ -292,7 +292,8 @@ final class Said implements MemberLinks
         }
 
         @Override
-        public boolean sendSavePosition(final long nonce, final String name, final long nextSequence)
+        public boolean sendSavePosition(
+            final long nonce, final String name, final long nextSequence, final long filterId)
         {
             return say("save " + name + " " + nextSequence);
         }

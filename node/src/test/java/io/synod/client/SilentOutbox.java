@@ -156,7 +156,7 @@ class SilentOutbox implements RequestOutbox
     }
 
     @Override
-    public boolean sendSavePosition(final long nonce, final String name, final long nextSequence)
+    public boolean sendSavePosition(final long nonce, final String name, final long nextSequence, final long filterId)
     {
         return true;
     }

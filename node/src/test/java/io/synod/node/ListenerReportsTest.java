@@ -80,6 +80,41 @@ class ListenerReportsTest
     }
 
     @Test
+    void aNameRefusesAnotherFilterAfterARestart() throws Exception
+    {
+        try (Bus bus = new Bus(directory))
+        {
+            bus.node.publish(Append.to("orders.1", "", Codec.utf8())).get();
+            for (final OrderedLog log : List.of(bus.node.filter("order.*", "b"), bus.client.filter("b", "order.*")))
+            {
+                try (Listener listener = log.listen("billing", Start.beginning(), Bus.IGNORE))
+                {
+                    assertTrue(listener.awaitCaughtUp(Bus.LONG));
+                }
+            }
+            bus.cluster.stop(0);
+            bus.cluster.start(0);
+
+            final List<Message<byte[]>> read = new ArrayList<>();
+            final OrderedLog corrected = bus.client.filter("orders.*");
+            bus.client.publish(Append.to("orders.2", "", Codec.utf8())).get();
+            for (final OrderedLog log : List.of(corrected, bus.cluster.node(0)))
+            {
+                final Listener refused = log.listen("billing", Start.beginning(), Codec.bytes(), read::add);
+                assertEquals(Reason.INVALID_POSITION, Causes.reasonOf(Bus.failureOf(refused.completion())));
+            }
+            assertEquals(List.of(), read);
+
+            assertTrue(bus.client.admin().removeSubscription("billing", Bus.LONG));
+            try (Listener listener = corrected.listen("billing", Start.beginning(), Codec.bytes(), read::add))
+            {
+                assertTrue(listener.awaitCaughtUp(Bus.LONG));
+            }
+            assertEquals(List.of("orders.1", "orders.2"), read.stream().map(Message::subject).toList());
+        }
+    }
+
+    @Test
     void aFailedListenerKeepsItsPositionAndIsNotCaughtUp() throws Exception
     {
         try (Bus bus = new Bus(directory))

@@ -89,7 +89,7 @@ final class PendingProposalTest
 
     private void save(final long nonce, final String name, final long nextSequence)
     {
-        service.onSavePosition(CLIENT, nonce, name, nextSequence);
+        service.onSavePosition(CLIENT, nonce, name, nextSequence, 0);
         pass();
     }
 

@@ -209,7 +209,7 @@ final class RightsCheckTest
         assertFalse(log.mayReadLog(party));
         assertFalse(Sender.of(party).claimant(log).isAdministrator());
         passed.clear();
-        checked.onSavePosition(1, 1, "other", 0);
+        checked.onSavePosition(1, 1, "other", 0, 0);
         assertEquals(List.of(), passed);
     }
 
@@ -448,11 +448,11 @@ final class RightsCheckTest
     void removingASubscriptionIsAdministrationUnlessTheClientMayOwnIt()
     {
         party = Party.client("writer", EnumSet.of(Right.APPEND));
-        checked.onSavePosition(1, 1, "billing", 0);
+        checked.onSavePosition(1, 1, "billing", 0, 0);
         assertEquals(List.of(), passed);
 
         party = Party.client("admin", EnumSet.of(Right.ADMINISTER));
-        checked.onSavePosition(1, 1, "billing", 0);
+        checked.onSavePosition(1, 1, "billing", 0, 0);
         assertEquals(List.of("onSavePosition"), passed);
         assertEquals("subscription 'billing' removed, asked for by admin administer", audit.get(audit.size() - 1));
     }

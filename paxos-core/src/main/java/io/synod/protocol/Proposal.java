@@ -87,6 +87,9 @@ public final class Proposal
     /** The table of producers is full. */
     public static final long PRODUCER_LIMIT = -25;
 
+    /** The position of the named subscription was saved by a reader with another filter. */
+    public static final long OTHER_FILTER = -26;
+
     private Proposal()
     {
     }

@@ -251,14 +251,15 @@ final class Leader extends ReplicaPart
     }
 
     long savePosition(
-        final DirectBuffer name, final int offset, final int length, final long nextSequence, final Claimant claimant)
+        final DirectBuffer name, final int offset, final int length, final long nextSequence, final long filterId,
+        final Claimant claimant)
     {
         if (FutureStart.isTime(nextSequence))
         {
             return positions.saveStartTime(name, offset, length, FutureStart.timeNs(nextSequence), claimant);
         }
         final long position = starts.positionFor(name, offset, length, nextSequence, step.timeNs());
-        return position < 0 ? position : positions.save(name, offset, length, position, claimant);
+        return position < 0 ? position : positions.save(name, offset, length, position, filterId, claimant);
     }
 
     private long proposePosition(final long nextSequence, final DirectBuffer name, final int offset, final int length)

@@ -31,7 +31,7 @@ final class PositionRules
     private final SavedPositions positions;
     private final Pipeline pipeline;
     private final Entries entries;
-    /** The last slot of this ballot that creates or removes a subscription, or changes its owner. */
+    /** The last slot of this ballot that creates or removes a subscription, or changes its owner or filter. */
     private long changeSlot;
 
     PositionRules(final SavedPositions positions, final Pipeline pipeline, final Entries entries)
@@ -46,7 +46,40 @@ final class PositionRules
         changeSlot = Slot.NONE;
     }
 
+    /**
+     * A position says nothing about the commands that its filter has dropped, so a name keeps the first filter that a
+     * reader states, and refuses any other. A member of 1.1.0 ignores the filter's record. If the name has lost its
+     * filter in such a member's snapshot, it gets it back with the reader's next position.
+     */
     long save(
+        final DirectBuffer name, final int offset, final int length, final long nextSequence, final long filterId,
+        final Claimant claimant)
+    {
+        final int i = positions.find(name, offset, length);
+        final long known = i == SavedPositions.NOT_FOUND ? SavedPositions.ANY_FILTER : positions.filterId(i);
+        if (filterId == SavedPositions.ANY_FILTER || filterId == known)
+        {
+            return save(name, offset, length, nextSequence, claimant);
+        }
+        if (!areOwnersDecided())
+        {
+            return Proposal.WINDOW_FULL;
+        }
+        if (known != SavedPositions.ANY_FILTER)
+        {
+            final String owner = positions.owner(i);
+            return owner.isEmpty() || claimant.mayChange(owner) ? Proposal.OTHER_FILTER : Proposal.NOT_OWNER;
+        }
+        final long slot = save(name, offset, length, nextSequence, claimant);
+        if (slot < 0)
+        {
+            return slot;
+        }
+        final DirectBuffer record = SavedPositions.filterRecord(name, offset, length, filterId);
+        return change(entries.propose(OwnerRecord.NEXT_SEQUENCE, record, 0, record.capacity()));
+    }
+
+    private long save(
         final DirectBuffer name, final int offset, final int length, final long nextSequence, final Claimant claimant)
     {
         if (!claimant.isAnonymous() && !areOwnersDecided())

@@ -308,19 +308,21 @@ public final class Replica extends ReplicaPart
      */
     public long savePosition(final DirectBuffer name, final int offset, final int length, final long nextSequence)
     {
-        return savePosition(name, offset, length, nextSequence, Claimant.ANONYMOUS);
+        return savePosition(name, offset, length, nextSequence, SavedPositions.ANY_FILTER, Claimant.ANONYMOUS);
     }
 
     /**
      * Saves a subscription's position on behalf of a client, which must own the subscription. If there is no owner, the
      * client becomes the owner. That takes additional entries, so call this again after {@link Proposal#WINDOW_FULL}.
+     * The subscription keeps the first {@code filterId} that is not {@link SavedPositions#ANY_FILTER}.
      */
     public long savePosition(
-        final DirectBuffer name, final int offset, final int length, final long nextSequence, final Claimant claimant)
+        final DirectBuffer name, final int offset, final int length, final long nextSequence, final long filterId,
+        final Claimant claimant)
     {
         leader.beginInput();
         return step.end(memberRole.isLeader() ?
-            leader.savePosition(name, offset, length, nextSequence, claimant) : Proposal.NOT_LEADER);
+            leader.savePosition(name, offset, length, nextSequence, filterId, claimant) : Proposal.NOT_LEADER);
     }
 
     /**

@@ -15,7 +15,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
  * The position of each named subscription: the sequence of the next command that it needs. A position only moves
  * forward, until the subscription is removed, so late or duplicate updates have no effect. A subscription may have an
  * owner; see {@link OwnerRecord}. A record of the same form, under a key that no name has, holds a start time that the
- * log had not reached. It is dropped when a position is saved at or after that time.
+ * log had not reached. It is dropped when a position is saved at or after that time. Another such record identifies the
+ * filter of the subscription's reader.
  */
 public final class SavedPositions
 {
@@ -24,8 +25,13 @@ public final class SavedPositions
 
     public static final int NOT_FOUND = -1;
 
+    /** The filter id of a request that comes from no reader, and of a name whose filter is not known yet. */
+    public static final long ANY_FILTER = 0;
+
     private static final int MAX_COPIED_LENGTH =
         Long.BYTES + SubscriptionDescriptor.alignedLength(SubscriptionDescriptor.MAX_NAME_LENGTH);
+
+    private static final String FILTER = "filter ";
 
     private static final class Saved
     {
@@ -38,6 +44,9 @@ public final class SavedPositions
         private long startTimeNs;
         /** Like {@link #key}, for the record with the start time. */
         private byte[] startKey;
+        private long filterId;
+        /** Like {@link #key}, for the record with the filter. */
+        private byte[] filterKey;
 
         private Saved(final DirectBuffer from, final int offset, final int length)
         {
@@ -58,10 +67,18 @@ public final class SavedPositions
         {
             if (startKey == null)
             {
-                final String text = "start " + name.getStringWithoutLengthAscii(0, name.capacity());
-                startKey = OwnerRecord.keyOf(text.getBytes(US_ASCII));
+                startKey = keyOf("start ", name, 0, name.capacity());
             }
             return startKey;
+        }
+
+        private byte[] filterKey()
+        {
+            if (filterKey == null)
+            {
+                filterKey = keyOf(FILTER, name, 0, name.capacity());
+            }
+            return filterKey;
         }
 
         private DirectBuffer startRecord(final long newStartTimeNs)
@@ -71,6 +88,11 @@ public final class SavedPositions
     }
 
     private Saved[] all = {};
+
+    private static byte[] keyOf(final String prefix, final DirectBuffer name, final int offset, final int length)
+    {
+        return OwnerRecord.keyOf((prefix + name.getStringWithoutLengthAscii(offset, length)).getBytes(US_ASCII));
+    }
 
     /** Applies the next decided {@code SUBSCRIPTION} entry, which changes a position or an owner. */
     public void onEntry(final Entry entry)
@@ -124,6 +146,11 @@ public final class SavedPositions
             if (OwnerRecord.hasKey(record, offset, saved.startKey()))
             {
                 saved.startTimeNs = Long.parseLong(OwnerRecord.owner(record, offset, length));
+                return;
+            }
+            if (OwnerRecord.hasKey(record, offset, saved.filterKey()))
+            {
+                saved.filterId = Long.parseLong(OwnerRecord.owner(record, offset, length));
                 return;
             }
         }
@@ -237,6 +264,19 @@ public final class SavedPositions
         return all[i].startRecord(timeNs);
     }
 
+    /** Identifies the filter with which a subscription reads, or is {@link #ANY_FILTER}. */
+    public long filterId(final int i)
+    {
+        return all[i].filterId;
+    }
+
+    /** Returns the record that sets the {@link #filterId} of a name, which may be in an undecided entry. */
+    public static DirectBuffer filterRecord(
+        final DirectBuffer name, final int offset, final int length, final long filterId)
+    {
+        return OwnerRecord.of(keyOf(FILTER, name, offset, length), Long.toString(filterId));
+    }
+
     /** The lowest position at or above {@code sequence}; {@code Long.MAX_VALUE} if there is none. */
     public long leastFrom(final long sequence)
     {
@@ -254,11 +294,11 @@ public final class SavedPositions
 
     /**
      * Serializes the table for a snapshot and for {@link #load}. Each position is its time (8 bytes) followed by a
-     * {@link SubscriptionDescriptor}. The records of its owner and its start time, if any, follow in the same form.
+     * {@link SubscriptionDescriptor}. The records of its owner, start time and filter follow in the same form.
      */
     public DirectBuffer copy()
     {
-        final UnsafeBuffer copy = new UnsafeBuffer(new byte[3 * all.length * MAX_COPIED_LENGTH]);
+        final UnsafeBuffer copy = new UnsafeBuffer(new byte[4 * all.length * MAX_COPIED_LENGTH]);
         int at = 0;
         for (final Saved saved : all)
         {
@@ -270,6 +310,11 @@ public final class SavedPositions
             if (saved.startTimeNs != 0)
             {
                 at = put(copy, at, 0, OwnerRecord.NEXT_SEQUENCE, saved.startRecord(saved.startTimeNs));
+            }
+            if (saved.filterId != ANY_FILTER)
+            {
+                at = put(copy, at, 0, OwnerRecord.NEXT_SEQUENCE,
+                    OwnerRecord.of(saved.filterKey(), Long.toString(saved.filterId)));
             }
         }
         return new UnsafeBuffer(copy, 0, at);
@@ -304,7 +349,7 @@ public final class SavedPositions
         for (final Saved saved : all)
         {
             digest = 31 * (31 * (31 * digest + saved.name.hashCode()) + saved.nextSequence) + saved.timeNs;
-            digest += saved.owner.hashCode() + saved.startTimeNs;
+            digest += saved.owner.hashCode() + saved.startTimeNs + saved.filterId;
         }
         return digest;
     }

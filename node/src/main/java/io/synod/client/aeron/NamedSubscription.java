@@ -75,6 +75,7 @@ public final class NamedSubscription extends WaitingSubscription
         final ClientTimes times,
         final String name,
         final long fromSequence,
+        final long filterId,
         final LongFunction<Subscription> reader,
         final LongFunction<Subscription> peersReader,
         final Consumer<Handle> onClose,
@@ -89,7 +90,7 @@ public final class NamedSubscription extends WaitingSubscription
         this.onClose = onClose;
         this.fault = fault;
         core = ClientCore.withoutCommands(connection.links(), times, connection.seed());
-        position = new PositionSaver(core);
+        position = new PositionSaver(core, filterId);
         rivals = new RivalWatch(name, System.nanoTime(),
             warning -> System.getLogger("io.synod").log(System.Logger.Level.WARNING, warning));
         connection.receiveWith(core, null);
@@ -201,18 +202,24 @@ public final class NamedSubscription extends WaitingSubscription
         return workCount;
     }
 
-    private void checkOwner()
+    private void checkName()
     {
         if (position.refusal() == Proposal.NOT_OWNER)
         {
             throw refused(Reason.NOT_PERMITTED, "named subscription '" + name + "' belongs to another client. Use " +
                 "another name, or have an administrator run 'synod subscriptions assign " + name + " CLIENT'");
         }
+        if (position.refusal() == Proposal.OTHER_FILTER)
+        {
+            throw refused(Reason.INVALID_POSITION, "named subscription '" + name + "' has read the log with another " +
+                "filter, so its position may have passed commands that this reader needs. Use the same filter or " +
+                "another name, or run 'synod subscriptions remove " + name + "' to start again");
+        }
     }
 
     private void explainRefusal()
     {
-        checkOwner();
+        checkName();
         if (position.refusal() == Proposal.OLDER_MEMBER)
         {
             throw refused(Reason.UNSUPPORTED, "named subscription '" + name + "' cannot be saved: a member runs an " +
@@ -353,7 +360,7 @@ public final class NamedSubscription extends WaitingSubscription
             }
             idle.idle(work(System.nanoTime()));
             connection.refuseIfFailed();
-            checkOwner();
+            checkName();
         }
         return true;
     }

@@ -164,7 +164,8 @@ public sealed class LogAccess permits NamedLogAccess
         SubscriptionNames.check(fromSequence);
         party().requireLog(Right.READ);
         return connector.register(new NamedSubscription(connectHandle(), connector.owner.times(), name,
-            fromSequence, from -> log.subscribe(from, handler),
+            fromSequence, filter == null ? SubjectFilter.NO_FILTER_ID : filter.id(),
+            from -> log.subscribe(from, handler),
             localMember() == AdminRequests.ALL ? null :
                 from -> sourcesFor(filter).subscribe(from, handler, closed -> {}),
             connector::remove, connector.owner.fault()));

@@ -82,6 +82,8 @@ final class ClientFormats
         .withBody(SubscribeFilteredDecoder.TEMPLATE_ID, SubscribeFilteredDecoder.BLOCK_LENGTH)
         .withBody(OpenProducerDecoder.TEMPLATE_ID, OpenProducerDecoder.BLOCK_LENGTH)
         .withBody(SavePositionDecoder.TEMPLATE_ID, SavePositionDecoder.BLOCK_LENGTH)
+        .grownAt(SavePositionDecoder.TEMPLATE_ID, SavePositionDecoder.filterIdSinceVersion(),
+            SavePositionDecoder.filterIdEncodingOffset())
         .withBody(AskPositionDecoder.TEMPLATE_ID, AskPositionDecoder.BLOCK_LENGTH)
         .with(AskBackupDecoder.TEMPLATE_ID, AskBackupDecoder.BLOCK_LENGTH)
         .with(TakeSnapshotDecoder.TEMPLATE_ID, TakeSnapshotDecoder.BLOCK_LENGTH)

@@ -342,11 +342,12 @@ public final class RequestEncoder implements RequestOutbox
     }
 
     @Override
-    public boolean sendSavePosition(final long nonce, final String name, final long nextSequence)
+    public boolean sendSavePosition(final long nonce, final String name, final long nextSequence, final long filterId)
     {
         savePosition.wrap(buffer, ClientHead.BLOCK)
             .nonce(nonce)
-            .nextSequence(nextSequence);
+            .nextSequence(nextSequence)
+            .filterId(filterId);
         return head.sendWithText(SavePositionEncoder.TEMPLATE_ID, SavePositionEncoder.BLOCK_LENGTH, name);
     }
 

@@ -94,7 +94,7 @@ public interface RequestInbox
 
     void onAskBackup(long connectionId, long backupId, long leastSlot, long bytesPerSecond);
 
-    void onSavePosition(long connectionId, long nonce, String name, long nextSequence);
+    void onSavePosition(long connectionId, long nonce, String name, long nextSequence, long filterId);
 
     void onAskStart(long connectionId, long nonce, long timeNs, String name);
 

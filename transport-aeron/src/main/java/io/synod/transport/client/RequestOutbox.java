@@ -112,9 +112,16 @@ public interface RequestOutbox
 
     /**
      * Asks to save a named subscription's position, which is the next sequence that it needs. A sequence of 0 removes
-     * the subscription. A name has 1 to 64 printable ASCII characters without blanks.
+     * the subscription. A name has 1 to 64 printable ASCII characters without blanks. {@code filterId} identifies the
+     * filter of the reader that asks, or is 0.
      */
-    boolean sendSavePosition(long nonce, String name, long nextSequence);
+    boolean sendSavePosition(long nonce, String name, long nextSequence, long filterId);
+
+    /** Saves or removes a position for a caller that is not the name's reader. */
+    default boolean sendSavePosition(final long nonce, final String name, final long nextSequence)
+    {
+        return sendSavePosition(nonce, name, nextSequence, 0);
+    }
 
     /**
      * Asks where a subscription starts.

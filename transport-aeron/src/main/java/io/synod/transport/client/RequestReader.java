@@ -356,7 +356,9 @@ final class RequestReader
         {
             return FrameError.SUBSCRIPTION;
         }
-        inbox.onSavePosition(connectionId, savePosition.nonce(), frame.bodyText(), nextSequence);
+        final long filterId =
+            frame.version() < SavePositionDecoder.filterIdSinceVersion() ? 0 : savePosition.filterId();
+        inbox.onSavePosition(connectionId, savePosition.nonce(), frame.bodyText(), nextSequence, filterId);
         return FrameError.NONE;
     }
 

@@ -46,6 +46,7 @@ enum ClientMessage
     SKIP,
     CHANGE_MEMBER,
     SAVE_POSITION,
+    SAVE_POSITION_FILTERED,
     ASSIGN_SUBSCRIPTION,
     ASK_POSITION,
     ASK_POSITION_FIRST,
@@ -124,7 +125,7 @@ enum ClientMessage
             case CREDIT -> to.requests().sendCredit(3, 1 << 20);
             case UNSUBSCRIBE -> to.requests().sendUnsubscribe(3);
             case ASK_STATUS -> to.requests().sendAskStatus(-NONCE);
-            case SAVE_POSITION -> to.requests().sendSavePosition(NONCE, "billing", 1003);
+            case SAVE_POSITION, SAVE_POSITION_FILTERED -> savePosition(to.requests());
             case ASSIGN_SUBSCRIPTION -> to.requests().sendAssignSubscription(NONCE, "billing", "accounts");
             case ASK_POSITION -> to.requests().sendAskPosition(NONCE, "billing");
             case ASK_POSITION_FIRST -> to.requests().sendAskPosition(NONCE, "");
@@ -349,5 +350,10 @@ enum ClientMessage
         return new NamedLogsStatus(1000, 2, 600, 200, 1, 16, 1_000_001, 1L << 30, List.of(
             new LogNote(LogNote.Kind.STOPPED, "orders", "it threw", 0),
             new LogNote(LogNote.Kind.LAG, "clicks/groups", "group billing", 17)));
+    }
+
+    private boolean savePosition(final RequestOutbox requests)
+    {
+        return requests.sendSavePosition(NONCE, "billing", 1003, this == SAVE_POSITION ? 0 : -77);
     }
 }

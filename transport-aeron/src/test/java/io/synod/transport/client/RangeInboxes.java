@@ -283,7 +283,8 @@ final class RangeInboxes implements Inboxes
     }
 
     @Override
-    public void onSavePosition(final long connectionId, final long nonce, final String name, final long nextSequence)
+    public void onSavePosition(
+        final long connectionId, final long nonce, final String name, final long nextSequence, final long filterId)
     {
         from(connectionId);
         isName(name);
