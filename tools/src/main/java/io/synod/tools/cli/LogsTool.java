@@ -38,10 +38,10 @@ public abstract class LogsTool extends ClientCommand
     public final Integer call() throws InterruptedException
     {
         final ClientConfig config = config();
-        try (SynodClient client = SynodClient.connect(config))
+        try (CommandClient connection = CommandClient.connect(config))
         {
-            connected = client;
-            return run(client.logs());
+            connected = connection.client();
+            return run(connected.logs());
         }
         catch (final IllegalArgumentException ex)
         {

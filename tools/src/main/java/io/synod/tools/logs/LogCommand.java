@@ -15,8 +15,8 @@ import picocli.CommandLine.Parameters;
 import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.NamedLogs;
-import io.synod.node.SynodClient;
 import io.synod.tools.cli.ClientCommand;
+import io.synod.tools.cli.CommandClient;
 import io.synod.tools.cli.CommandFailure;
 import io.synod.tools.cli.CommandGroup;
 import io.synod.tools.cli.CommandText;
@@ -62,9 +62,9 @@ public final class LogCommand extends CommandGroup
 
         <T> T request(final Function<NamedLogs, CompletableFuture<T>> request) throws InterruptedException
         {
-            try (SynodClient client = SynodClient.connect(config()))
+            try (CommandClient connection = CommandClient.connect(config()))
             {
-                return CommandFailure.await(request.apply(client.logs()), config(), timeoutNs);
+                return CommandFailure.await(request.apply(connection.client().logs()), config(), timeoutNs);
             }
         }
     }

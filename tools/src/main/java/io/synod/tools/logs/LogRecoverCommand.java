@@ -20,6 +20,7 @@ import io.synod.NamedLogs;
 import io.synod.catalog.RecoveryClient;
 import io.synod.node.SynodClient;
 import io.synod.tools.cli.ClientCommand;
+import io.synod.tools.cli.CommandClient;
 import io.synod.tools.cli.CommandFailure;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.LogNameOption;
@@ -81,8 +82,9 @@ final class LogRecoverCommand extends ClientCommand
         {
             throw mistake("specify either --dry-run or --yes");
         }
-        try (SynodClient client = SynodClient.connect(config()))
+        try (CommandClient connection = CommandClient.connect(config()))
         {
+            final SynodClient client = connection.client();
             final List<LogInfo> logs = select(client.logs());
             if (logs.isEmpty() && !isForAll)
             {

@@ -18,7 +18,6 @@ import io.synod.branches.BranchTable;
 import io.synod.failure.Reason;
 import io.synod.machines.MachineLog;
 import io.synod.node.ClientConfig;
-import io.synod.node.SynodClient;
 import io.synod.store.KeyRange;
 import io.synod.store.KeyValue;
 import io.synod.store.Op;
@@ -26,6 +25,7 @@ import io.synod.store.ReadResult;
 import io.synod.store.Store;
 import io.synod.support.Causes;
 import io.synod.tools.cli.ClientCommand;
+import io.synod.tools.cli.CommandClient;
 import io.synod.tools.cli.CommandText;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.LogChoice;
@@ -69,8 +69,8 @@ abstract class XaStoreCommand extends ClientCommand
             throw mistake("--application '" + application + "' must be a name as given to SynodXa.builder");
         }
         final ClientConfig config = config();
-        try (SynodClient client = SynodClient.connect(config);
-            Store store = storeOn(log.of(client, config, timeoutNs)))
+        try (CommandClient connection = CommandClient.connect(config);
+            Store store = storeOn(log.of(connection.client(), config, timeoutNs)))
         {
             final List<BranchTable> tables = new ArrayList<>();
             final KeyRange range =
