@@ -8,9 +8,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -278,8 +280,13 @@ class RecordRequestsTest
 
     private void storeBatches(final boolean isOn) throws Exception
     {
-        cluster.node(0).logs().alter(topic + "/0", options -> TopicLogs.withBatches(options, isOn)).get();
-        cluster.awaitCatalog();
+        storeBatches(cluster, isOn);
+    }
+
+    private void storeBatches(final KafkaCluster in, final boolean isOn) throws Exception
+    {
+        in.node(0).logs().alter(topic + "/0", options -> TopicLogs.withBatches(options, isOn)).get();
+        in.awaitCatalog();
     }
 
     private void assertHas(final String[] values) throws IOException
@@ -294,7 +301,30 @@ class RecordRequestsTest
     void storesADefaultBatchInOneEntry(final int count, final int length, final boolean storesBatches) throws Exception
     {
         storeBatches(storesBatches);
-        assertEquals("0", send(idempotent(7, 0, 0, values(count, length))));
+        assertStoredInOneEntry(values(count, length));
+    }
+
+    /** These take more than an entry as single records, and the last two also as they were sent. */
+    @ParameterizedTest
+    @CsvSource({"40000, 16, false", "50000, 11, true", "50000, 11, false"})
+    void packsABatchThatKafkaAcceptsIntoOneEntry(final int count, final int length, final boolean storesBatches)
+        throws Exception
+    {
+        final Random random = new Random(1);
+        final String[] values = Stream.generate(() -> random.ints(length, 1, 128)
+            .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append).toString())
+            .limit(count).toArray(String[]::new);
+        storeBatches(storesBatches);
+
+        assertStoredInOneEntry(values);
+        assertEquals("0", send(idempotent(7, 0, 0, values)));
+        assertEquals("" + count, send(batch("next")));
+    }
+
+    private void assertStoredInOneEntry(final String[] values) throws Exception
+    {
+        final int count = values.length;
+        assertEquals("0", send(idempotent(7, 0, 0, values)));
 
         final Set<Long> entryTimes = new HashSet<>();
         try (Subscription all = cluster.node(0).log(topic + "/0")
@@ -303,7 +333,7 @@ class RecordRequestsTest
             KafkaCluster.await("all commands", () -> all.poll(count) == 0 && all.nextSequence() > count);
         }
         assertEquals(1, entryTimes.size());
-        assertHas(values(count, length));
+        assertHas(values);
     }
 
     @Test
@@ -353,43 +383,50 @@ class RecordRequestsTest
     }
 
     @Test
-    void dividesABatchThatFitsNoEntryInATopicOfAnEarlierRelease() throws Exception
+    void noTopicStoresABatchInParts() throws Exception
     {
-        cluster.node(0).logs().alter(topic + "/0", options -> options.withoutProperty("topic.atomic")).get();
+        cluster.node(0).logs().alter(topic + "/0", options ->
+            TopicLogs.withConfig(options.withoutProperty("topic.atomic"), "max.message.bytes", "9000000")).get();
         cluster.awaitCatalog();
 
-        assertEquals("0", send(batch(values(30, 100_000))));
-        assertHas(values(30, 100_000));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"2048000, MESSAGE_TOO_LARGE", "2048001, 0"})
-    void dividesABatchThatFitsNoEntryIfTheTopicAllowsLongerOnes(final String limit, final String result)
-        throws Exception
-    {
-        cluster.node(0).logs()
-            .alter(topic + "/0", options -> TopicLogs.withConfig(options, "max.message.bytes", limit)).get();
-        cluster.awaitCatalog();
-
-        assertEquals(result, send(batch(values(90_000, 1))));
+        assertEquals("MESSAGE_TOO_LARGE", send(batch(values(30, 100_000))));
+        assertEquals("0", send(batch("next")));
     }
 
     @Test
-    void dividesABatchThatFitsNoEntryForAProducerWithoutAcks() throws Exception
+    void higherLimitsAdmitLargerBatches() throws Exception
+    {
+        final LocalCluster.Builder members = LocalCluster.builder(1).namedLogs()
+            .option("limits.maxBatchLength", "8000k").option("transport.peerTermLength", "64m")
+            .option("transport.requestTermLength", "64m");
+        try (KafkaCluster larger = new KafkaCluster(members.start(), config -> config))
+        {
+            larger.createTopic(topic, 1);
+            raw = larger.raw(0);
+            storeBatches(larger, true);
+            assertEquals("0", send(batch(values(130_000, 20))));
+            assertEquals("130000", send(batch("next")));
+        }
+    }
+
+    @Test
+    void noProducerWithoutAcksHasABatchStoredInParts() throws Exception
     {
         raw.send(Wire.produce(topic, batch(values(30, 100_000))).setAcks((short)0), Wire.PRODUCE_VERSION);
 
-        assertEquals("30", send(batch("next")));
+        assertTrue(raw.isClosedByGateway());
+        raw = cluster.raw(0);
+        assertEquals("0", send(batch("next")));
     }
 
     @Test
-    void dividesABatchThatFitsNoEntryForTheJavaProducer() throws Exception
+    void theJavaProducerGetsAnErrorThatItDoesNotRetry() throws Exception
     {
         raw.call(new ApiVersionsRequestData().setClientSoftwareName("apache-kafka-java").setClientSoftwareVersion("3"),
             3, ApiVersionsResponseData.class);
 
-        assertEquals("0", send(batch(values(30, 100_000))));
-        assertHas(values(30, 100_000));
+        assertEquals("RECORD_LIST_TOO_LARGE", send(batch(values(30, 100_000))));
+        assertEquals("0", send(batch("next")));
     }
 
     private boolean hasNewFormats() throws Exception

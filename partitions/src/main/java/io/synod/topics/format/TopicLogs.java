@@ -229,12 +229,7 @@ public record TopicLogs(String topic)
         return options.withProperty(CONFIG + BATCHES, Boolean.toString(isOn));
     }
 
-    /** Whether Kafka gateways reject a batch that they cannot store atomically. Topics of release 1.0.0 accept it. */
-    public static boolean hasAtomicBatches(final LogOptions options)
-    {
-        return options.property(ATOMIC).isPresent();
-    }
-
+    /** Makes the Kafka gateways of release 1.1.0, during an upgrade, reject a batch that they would divide. */
     public static LogOptions withAtomicBatches(final LogOptions options)
     {
         return options.withProperty(ATOMIC, "true");

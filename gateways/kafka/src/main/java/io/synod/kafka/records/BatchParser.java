@@ -14,6 +14,7 @@ import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.record.internal.Records;
 
 import io.synod.OrderedLog;
 import io.synod.topics.format.BatchBuilder;
@@ -30,23 +31,31 @@ final class BatchParser
     static final int MAX_EXPANDED_LENGTH = StoredBatch.MAX_EXPANDED_LENGTH;
     static final int MAX_RECORDS = 250_000;
 
+    /** The default of Kafka's {@code max.message.bytes}: 1 MiB, and a batch's offset and length. */
+    static final int KAFKA_MAX_LENGTH = (1 << 20) + Records.LOG_OVERHEAD;
+
     private static final int FIRST_VERSION_WITH_ZSTD = 7;
     private static final int ATTRIBUTES_OFFSET = 21;
     private static final int TRANSACTIONAL = 0x10;
 
     private final int maxCommandLength;
     private final int tagLength;
+    private final long maxLength;
 
     BatchParser(final int maxCommandLength)
     {
-        this(maxCommandLength, 0);
+        this(maxCommandLength, 0, LongBatches.ANY_LENGTH);
     }
 
-    /** {@code tagLength} is how many bytes the writer will add to each command that is not a placeholder. */
-    BatchParser(final int maxCommandLength, final int tagLength)
+    /**
+     * {@code tagLength} is how many bytes the writer will add to each command that is not a placeholder. {@code
+     * maxLength} is the stored length above which the writer will reject a batch.
+     */
+    BatchParser(final int maxCommandLength, final int tagLength, final long maxLength)
     {
         this.maxCommandLength = maxCommandLength;
         this.tagLength = tagLength;
+        this.maxLength = maxLength;
     }
 
     /** Reads one flag of a batch that has not been validated yet. */
@@ -62,6 +71,27 @@ final class BatchParser
     {
     }
 
+    /** The commands that store a batch: see {@link Batch}. {@code commandBytes} includes the large records. */
+    private record Form(List<List<byte[]>> entries, List<LargeWrites.Large> large, long commandBytes)
+    {
+        static Form ofBatches(final List<List<byte[]>> entries)
+        {
+            return new Form(
+                entries, List.of(), entries.stream().mapToLong(entry -> entry.get(entry.size() - 1).length).sum());
+        }
+
+        /** The stubs of large records must follow their fragments closely. */
+        boolean hasDistantStubs()
+        {
+            return !large.isEmpty() && (entries.size() > 1 || LongBatches.lengthOf(entries) > LargeRecord.MAX_DISTANCE);
+        }
+
+        boolean fits(final long maxLength)
+        {
+            return !entries.isEmpty() && !hasDistantStubs() && LongBatches.lengthOf(entries) <= maxLength;
+        }
+    }
+
     Batch parse(final BaseRecords sent, final short version, final long maxTimestampMs, final boolean mayStoreBatch)
     {
         return parse(sent, version, maxTimestampMs, mayStoreBatch, false);
@@ -70,7 +100,7 @@ final class BatchParser
     /**
      * Parses a batch. If it is invalid, throws an {@link ApiException} with the error code for the producer.
      *
-     * @param mayStoreBatch whether the records may be stored as a {@link StoredBatch}.
+     * @param mayStoreBatch whether the topic asks for {@link StoredBatch}es. Otherwise they are a last resort.
      * @param needsKeys     whether the topic is compacted.
      */
     Batch parse(
@@ -85,14 +115,16 @@ final class BatchParser
             final BatchRecords records = new BatchRecords(Decompression.expand(codecOf(batch), data,
                 MAX_EXPANDED_LENGTH), batch.countOrNull(), batch.baseTimestamp(), true);
             final Survey survey = survey(records, maxTimestampMs, needsKeys);
-            final List<LargeWrites.Large> large = new ArrayList<>();
-            final List<List<byte[]>> stored = mayStoreBatch ? asBatches(batch, data, records, survey) : List.of();
-            final List<List<byte[]>> entries = stored.isEmpty() ? asSingleRecords(records, large) : stored;
-            final long heapBytes = (long)batch.countOrNull() * OrderedLog.ATOMIC_COMMAND_OVERHEAD + (stored.isEmpty() ?
-                survey.commandBytes : stored.stream().mapToLong(entry -> entry.get(entry.size() - 1).length).sum());
-            return new Batch(batch.producerId(), batch.producerEpoch(), batch.baseSequence(), entries, large,
+            final Form form = formOf(batch, data, records, survey, mayStoreBatch);
+            if (form.hasDistantStubs())
+            {
+                throw Errors.MESSAGE_TOO_LARGE.exception("a record above " + maxCommandLength + " bytes shares its " +
+                    "batch with too many others: lower the producer's batch.size");
+            }
+            final long heapBytes = (long)batch.countOrNull() * OrderedLog.ATOMIC_COMMAND_OVERHEAD + form.commandBytes;
+            return new Batch(batch.producerId(), batch.producerEpoch(), batch.baseSequence(), form.entries, form.large,
                 heapBytes, survey.highestTimestampMs, survey.lacksTimestamp,
-                entries.size() > 1 || !fitsAsSingleRecords(batch.countOrNull(), survey));
+                form.entries.size() > 1 || !fitsAsSingleRecords(batch.countOrNull(), survey));
         }
         catch (final ApiException ex)
         {
@@ -106,6 +138,25 @@ final class BatchParser
         {
             throw invalid("the batch cannot be decoded: " + ex.getMessage());
         }
+    }
+
+    /**
+     * Chooses the form that the topic asks for. If that fits no entry although Kafka would accept the batch by default,
+     * this tries stored batches, first with the producer's codec, and then with gzip, which all consumers can read.
+     */
+    private Form formOf(
+        final DefaultRecordBatch batch, final ByteBuffer data, final BatchRecords records, final Survey survey,
+        final boolean mayStoreBatch)
+    {
+        final List<List<byte[]>> stored = mayStoreBatch ? asBatches(batch, data, records, survey) : List.of();
+        final Form usual = stored.isEmpty() ? asSingleRecords(records, survey) : Form.ofBatches(stored);
+        if (usual.fits(maxLength) || batch.sizeInBytes() > KAFKA_MAX_LENGTH || survey.lacksTimestamp)
+        {
+            return usual;
+        }
+        final Form asSent = mayStoreBatch ? usual : Form.ofBatches(asBatches(batch, data, records, survey));
+        final Form packed = asSent.fits(maxLength) ? asSent : Form.ofBatches(rebuild(BatchCodec.GZIP, records));
+        return packed.fits(maxLength) ? packed : usual;
     }
 
     private boolean fitsAsSingleRecords(final long count, final Survey survey)
@@ -222,8 +273,9 @@ final class BatchParser
      * Converts the records to commands, grouped by log entry. A batch always splits in the same places, so each entry
      * of a resent batch exactly matches an entry of the first attempt.
      */
-    private List<List<byte[]>> asSingleRecords(final BatchRecords records, final List<LargeWrites.Large> large)
+    private Form asSingleRecords(final BatchRecords records, final Survey survey)
     {
+        final List<LargeWrites.Large> large = new ArrayList<>();
         final List<List<byte[]>> entries = new ArrayList<>();
         List<byte[]> entry = null;
         long entryLength = 0;
@@ -248,12 +300,7 @@ final class BatchParser
             entry.add(command);
             entryLength += length;
         }
-        if (!large.isEmpty() && (entries.size() > 1 || entryLength > LargeRecord.MAX_DISTANCE))
-        {
-            throw Errors.MESSAGE_TOO_LARGE.exception("a record above " + maxCommandLength + " bytes shares its " +
-                "batch with too many others: lower the producer's batch.size");
-        }
-        return entries;
+        return new Form(entries, large, survey.commandBytes);
     }
 
     private static ApiException invalid(final String message)

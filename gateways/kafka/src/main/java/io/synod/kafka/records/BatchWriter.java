@@ -243,7 +243,7 @@ final class BatchWriter
     /**
      * Returns the offset of the batch's first record, or {@link #UNKNOWN_OFFSET}.
      *
-     * @param maxLength the stored length above which the batch is rejected instead of divided.
+     * @param maxLength the stored length above which the batch is rejected.
      */
     synchronized CompletableFuture<Long> write(final Batch batch, final long maxLength)
     {
@@ -284,9 +284,7 @@ final class BatchWriter
             }
             else if (LongBatches.isTooLong(write.batch, number, nextNumber, write.maxLength))
             {
-                reject(write, Errors.MESSAGE_TOO_LARGE.exception("the batch cannot be stored " +
-                    "atomically, because it takes more than " + write.maxLength + " bytes: send smaller batches, " +
-                    "or raise the topic's max.message.bytes above that to have them stored in parts"));
+                reject(write, tooLong());
             }
             else
             {
@@ -295,7 +293,13 @@ final class BatchWriter
         }
     }
 
-    private void reject(final Write write, final Throwable error)
+    private static Throwable tooLong()
+    {
+        return Errors.RECORD_LIST_TOO_LARGE.exception("the batch does not fit one entry of the log, so none of it " +
+            "was stored: send smaller batches, or raise the limits as docs/reference/kafka.md describes");
+    }
+
+    private synchronized void reject(final Write write, final Throwable error)
     {
         unfinished.remove(write.offset);
         write.offset.completeExceptionally(error);
@@ -331,7 +335,7 @@ final class BatchWriter
     {
         isLongInFlight = needsLongAppend(write.batch);
         final CompletableFuture<Long> appended = isLongInFlight ?
-            longBatches.append(write.batch, firstNumber, nextNumber) :
+            longBatches.append(write.batch, firstNumber, nextNumber, permit != null) :
             append(firstNumber, write.batch.entries().get(0));
         nextNumber = Math.max(nextNumber, firstNumber + write.batch.count());
         appendsInFlight++;
@@ -341,6 +345,12 @@ final class BatchWriter
             {
                 onStored(write);
                 write.offset.complete(sequence == LogProducer.UNKNOWN_SEQUENCE ? UNKNOWN_OFFSET : sequence - 1);
+            }
+            else if (KafkaErrors.reasonOf(ex) == Reason.TOO_LONG)
+            {
+                // The leader has a lower limit than this gateway's member.
+                reject(write, tooLong());
+                end(Errors.NOT_ENOUGH_REPLICAS.exception("an earlier batch was too long, so this one must be resent"));
             }
             else
             {

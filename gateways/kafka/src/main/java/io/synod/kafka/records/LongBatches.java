@@ -16,16 +16,14 @@ import io.synod.topics.format.StoredBatch;
 
 /**
  * Appends the batches of one {@link BatchWriter} that exceed an ordinary atomic append. Such a batch goes into one
- * entry if the leader accepts that, and otherwise into several. An earlier attempt may therefore have stored its first
- * records. The writer must have no other append in flight meanwhile.
+ * entry, or is rejected. It may take several only in a transaction, which is atomic anyway, or if a gateway of release
+ * 1.1.0 has stored its first records. The writer must have no other append in flight meanwhile.
  * <p>
  * All futures here have the first sequence of their records, or {@link LogProducer#UNKNOWN_SEQUENCE} if that is
  * forgotten or the records are not contiguous.
  */
 final class LongBatches
 {
-    /** What an entry holds with the default limits. The default batches of clients are shorter. */
-    static final int DEFAULT_MAX_LENGTH = 2000 << 10;
     static final long ANY_LENGTH = Long.MAX_VALUE;
 
     /** In an entry, each command has a header, and is padded to whole words. */
@@ -49,19 +47,25 @@ final class LongBatches
         return batch.isSplit() && firstNumber == nextNumber && lengthOf(batch.entries()) > maxLength;
     }
 
-    private static long lengthOf(final List<List<byte[]>> groups)
+    /** The bytes that commands take in an entry. */
+    static long lengthOf(final List<List<byte[]>> groups)
     {
         return groups.stream().flatMap(List::stream)
             .mapToLong(each -> BitUtil.align(HEADER_LENGTH + each.length, Long.BYTES)).sum();
     }
 
-    /** Appends the records that the log lacks, which has the numbers below {@code nextNumber}. */
-    CompletableFuture<Long> append(final Batch batch, final long firstNumber, final long nextNumber)
+    /**
+     * Appends the records that the log lacks, which has the numbers below {@code nextNumber}. Fails with {@code
+     * TOO_LONG} if the leader rejects a batch that may not be divided.
+     */
+    CompletableFuture<Long> append(
+        final Batch batch, final long firstNumber, final long nextNumber, final boolean isTransactional)
     {
         final int stored = (int)Math.min(batch.count(), nextNumber - firstNumber);
         if (stored == 0)
         {
-            return appendGroups(firstNumber, batch.entries());
+            return isTransactional ?
+                appendGroups(firstNumber, batch.entries()) : log.apply(firstNumber, commandsOf(batch.entries()));
         }
         final CompletableFuture<Long> earlier = log.apply(firstNumber, DUPLICATE)
             .thenCompose(first -> joined(first, stored - 1, log.apply(firstNumber + stored - 1, DUPLICATE)));
@@ -80,7 +84,7 @@ final class LongBatches
         {
             return appendHalves(number, groups);
         }
-        return log.apply(number, groups.stream().flatMap(List::stream).toList()).exceptionallyCompose(failure ->
+        return log.apply(number, commandsOf(groups)).exceptionallyCompose(failure ->
         {
             if (KafkaErrors.reasonOf(failure) != Reason.TOO_LONG)
             {
@@ -89,6 +93,11 @@ final class LongBatches
             rejectedLength = length;
             return appendHalves(number, groups);
         });
+    }
+
+    private static List<byte[]> commandsOf(final List<List<byte[]>> groups)
+    {
+        return groups.stream().flatMap(List::stream).toList();
     }
 
     private CompletableFuture<Long> appendHalves(final long number, final List<List<byte[]>> groups)

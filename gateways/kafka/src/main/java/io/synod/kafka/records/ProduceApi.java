@@ -40,7 +40,6 @@ import io.synod.messaging.AtomicAppender;
 import io.synod.role.Limits;
 import io.synod.spi.PartitionMarks;
 import io.synod.topics.compaction.Compaction;
-import io.synod.topics.format.TopicLogs;
 import io.synod.topics.format.TransactionTag;
 
 /** Serves Produce. Whatever {@code acks} is, a response means that a majority has the records. */
@@ -117,12 +116,11 @@ public final class ProduceApi implements AutoCloseable
         this.traffic = traffic;
         this.topics = topics;
         this.leaders = leaders;
-        parser = new BatchParser(limits.maxCommandLength());
-        taggedParser = new BatchParser(limits.maxCommandLength(), TransactionTag.LENGTH);
+        maxAtomicLength = limits.maxAtomicLength();
+        parser = new BatchParser(limits.maxCommandLength(), 0, maxAtomicLength);
+        taggedParser = new BatchParser(limits.maxCommandLength(), TransactionTag.LENGTH, LongBatches.ANY_LENGTH);
         writers = new BatchWriters(topics, leaders, producerExpiry, limits, memoryLoad);
-        defaultMaxBytes = limits.maxCommandLength();
-        // Lowered limits must not make the default batches of clients fail.
-        maxAtomicLength = Math.max(limits.maxBatchLength(), LongBatches.DEFAULT_MAX_LENGTH);
+        defaultMaxBytes = Math.max(limits.maxCommandLength(), BatchParser.KAFKA_MAX_LENGTH);
     }
 
     public void addTo(final Apis apis)
@@ -220,7 +218,7 @@ public final class ProduceApi implements AutoCloseable
                 }
                 else
                 {
-                    part.offset.completeExceptionally(error.exception(KafkaErrors.messageOf(ex)));
+                    part.offset.completeExceptionally(errorFor(request, error).exception(KafkaErrors.messageOf(ex)));
                 }
             });
     }
@@ -264,7 +262,8 @@ public final class ProduceApi implements AutoCloseable
         memory.take(heapBytes);
         request.session().onHeld(heapBytes);
         request.session().onProduced(count, batch.heapBytes() - (long)count * OrderedLog.ATOMIC_COMMAND_OVERHEAD);
-        final long maxLength = mayReject(request, isTransactional) ? maxLengthOf(options) : LongBatches.ANY_LENGTH;
+        // A transaction is atomic in any number of entries.
+        final long maxLength = isTransactional ? LongBatches.ANY_LENGTH : maxAtomicLength;
         final Submission submission = new Submission(
             partition, epoch, batch, maxLength, permit, interruptions, part.mark(), isAbandoned);
         return Futures.attempt(() -> writers.write(submission))
@@ -282,21 +281,13 @@ public final class ProduceApi implements AutoCloseable
     }
 
     /**
-     * A batch that fits no entry is rejected, unless that protects nobody. A transaction is atomic anyway. A producer
-     * without acks would not see the error. The Java producer would divide the batch itself, and older versions can
-     * then loop (KAFKA-8350), or return from {@code flush} too early (KAFKA-19479).
+     * The Java producer responds to {@code MESSAGE_TOO_LARGE} by dividing the batch itself, and older versions can then
+     * loop (KAFKA-8350), or return from {@code flush} too early (KAFKA-19479). Other clients know that error best.
      */
-    private static boolean mayReject(final Request<ProduceRequestData> request, final boolean isTransactional)
+    private static Errors errorFor(final Request<?> request, final Errors error)
     {
-        return !isTransactional && request.data().acks() != 0 && !request.session().isJavaClient();
-    }
-
-    /** Older topics accept any length, and so do those whose {@code max.message.bytes} exceeds an entry. */
-    private long maxLengthOf(final LogOptions options)
-    {
-        final int configured = TopicLogs.config(options, MAX_MESSAGE_BYTES).map(Integer::parseInt).orElse(0);
-        return TopicLogs.hasAtomicBatches(options) && configured <= maxAtomicLength ?
-            maxAtomicLength : LongBatches.ANY_LENGTH;
+        return error == Errors.RECORD_LIST_TOO_LARGE && !request.session().isJavaClient() ?
+            Errors.MESSAGE_TOO_LARGE : error;
     }
 
     /**

@@ -10,7 +10,7 @@ import io.synod.kafka.transactions.Permit;
  * A batch on its way to a partition.
  *
  * @param leaderEpoch     the partition's current leader epoch.
- * @param maxLength       the stored length above which the batch is rejected instead of divided.
+ * @param maxLength       the stored length above which the batch is rejected.
  * @param permit          null unless the batch belongs to a transaction.
  * @param interruptions   those of the connection, in which {@code mark} stands for the batch.
  * @param isAbandoned     whether the client no longer waits for the batch, so that it must not be started.

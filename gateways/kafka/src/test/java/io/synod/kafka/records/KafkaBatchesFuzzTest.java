@@ -112,7 +112,7 @@ class KafkaBatchesFuzzTest extends FuzzTarget
         final Batch batch;
         try
         {
-            batch = new BatchParser(MAX_COMMAND_LENGTH, tagLength)
+            batch = new BatchParser(MAX_COMMAND_LENGTH, tagLength, LongBatches.ANY_LENGTH)
                 .parse(sent, version, MAX_TIMESTAMP_MS, (tag & MAY_STORE_BATCH) != 0, (tag & NEEDS_KEYS) != 0);
         }
         catch (final ApiException ex)

@@ -63,7 +63,7 @@ public final class LongBatchesTest
 
     private long send(final long firstNumber)
     {
-        return batches.append(BATCH, firstNumber, sequences.size() + 1L).join();
+        return batches.append(BATCH, firstNumber, sequences.size() + 1L, true).join();
     }
 
     @Test
@@ -74,7 +74,7 @@ public final class LongBatchesTest
     }
 
     @Test
-    void aLeaderWithALowerLimitRejectsOnlyTheFirstBatch()
+    void aLeaderWithALowerLimitRejectsOnlyTheFirstBatchOfATransaction()
     {
         maxCommands = 20;
         assertEquals(List.of(1L, 41L), List.of(send(1), send(41)));
@@ -82,11 +82,19 @@ public final class LongBatchesTest
     }
 
     @Test
+    void outsideATransactionNoBatchIsDivided()
+    {
+        maxCommands = 20;
+        assertTrue(batches.append(BATCH, 1, 1, false).isCompletedExceptionally());
+        assertEquals(List.of(), sequences);
+    }
+
+    @Test
     void noOtherFailureDividesABatch()
     {
         maxCommands = 20;
         rejection = Reason.UNKNOWN_OUTCOME;
-        assertTrue(batches.append(BATCH, 1, 1).isCompletedExceptionally());
+        assertTrue(batches.append(BATCH, 1, 1, true).isCompletedExceptionally());
     }
 
     @Test

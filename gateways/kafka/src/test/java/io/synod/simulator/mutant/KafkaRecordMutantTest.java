@@ -27,6 +27,7 @@ class KafkaRecordMutantTest
     private static final String RULE = "kafka.md, produce";
     private static final List<Mutant> MUTANTS = List.of(
         Mutant.of("A long batch is always divided", RULE, LONG, "length >= rejectedLength", "length >= 0"),
+        Mutant.of("A batch is divided outside a transaction", RULE, LONG, "return isTransactional ?", "return true ?"),
         Mutant.of("A rejected length is tried again", RULE, LONG, "rejectedLength = length;", ""),
         Mutant.of("No batch is too long", RULE, LONG, "> maxLength", "> ANY_LENGTH"),
         Mutant.of("A batch that has begun is rejected", RULE, LONG, "firstNumber == nextNumber && ", ""),
