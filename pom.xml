@@ -482,7 +482,6 @@
                         <trimStackTrace>false</trimStackTrace>
                         <forkCount>${synod.testJvms}</forkCount>
                         <systemPropertyVariables>
-                            <synod.keys>${synod.keysOfTests}</synod.keys>
                             <!-- In a thread of its own, so that one that does not hear interrupts fails too, by name. -->
                             <junit.jupiter.execution.timeout.default>${synod.testLimit}</junit.jupiter.execution.timeout.default>
                             <junit.jupiter.execution.timeout.thread.mode.default>SEPARATE_THREAD</junit.jupiter.execution.timeout.thread.mode.default>
@@ -777,6 +776,29 @@
                 <synod.quick>false</synod.quick>
                 <synod.tierExcludes>none</synod.tierExcludes>
             </properties>
+        </profile>
+        <profile>
+            <!-- Runs the tests with a key file. Otherwise synod.keys stays unset, because Spring rejects an empty one. -->
+            <id>test-keys</id>
+            <activation>
+                <property>
+                    <name>synod.testKeys</name>
+                </property>
+            </activation>
+            <build>
+                <pluginManagement>
+                    <plugins>
+                        <plugin>
+                            <artifactId>maven-surefire-plugin</artifactId>
+                            <configuration>
+                                <systemPropertyVariables>
+                                    <synod.keys>${synod.keysOfTests}</synod.keys>
+                                </systemPropertyVariables>
+                            </configuration>
+                        </plugin>
+                    </plugins>
+                </pluginManagement>
+            </build>
         </profile>
         <profile>
             <!-- All that a repository wants to have which others take Synod from. CONTRIBUTING.md has the command. -->

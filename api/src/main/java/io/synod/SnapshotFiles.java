@@ -10,13 +10,13 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 import io.synod.support.AttachedFiles;
+import io.synod.support.PrivateFiles;
 
 /**
  * Puts a directory of immutable files into a snapshot, for a state machine that keeps its state on disk. A member keeps
@@ -204,7 +204,7 @@ public final class SnapshotFiles
         }
 
         final byte[] chunk = new byte[(int)Math.min(length, MIN_ATTACHED_LENGTH)];
-        try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW))
+        try (OutputStream out = Files.newOutputStream(PrivateFiles.createFile(file)))
         {
             for (long left = length; left > 0; left -= chunk.length)
             {

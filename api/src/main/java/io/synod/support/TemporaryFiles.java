@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.support;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -63,6 +64,14 @@ public final class TemporaryFiles
 
     private static boolean create(final Path directory)
     {
-        return directory.toFile().mkdir() || Files.isDirectory(directory);
+        try
+        {
+            PrivateFiles.createDirectory(directory);
+            return true;
+        }
+        catch (final IOException ex)
+        {
+            return Files.isDirectory(directory);
+        }
     }
 }

@@ -12,13 +12,14 @@ import io.synod.annotation.Internal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Role;
+import io.synod.transport.aeron.Credentials;
+import io.synod.transport.aeron.TransportConfig;
 import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.LogSize;
 import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.SnapshotOutcome;
 import io.synod.transport.client.TruncationBlocker;
-import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Keys;
 
 /** Formats the numbers of a status. */
@@ -33,39 +34,39 @@ public final class StatusFormat
 
     /** Prints a warning if the cluster is open to the whole network, and a hint about keys if no member answers. */
     public static void printKeyAdvice(
-        final String keys, final List<? extends MemberAnswer> answers, final PrintWriter out)
+        final TransportConfig config, final List<? extends MemberAnswer> answers, final PrintWriter out)
     {
         if (answers.stream().allMatch(answer -> answer.status() == null && !answer.isThere()))
         {
-            out.println("keys: " + keyHint(keys));
+            out.println("keys: " + keyHint(config));
         }
-        compareKeyFile(keys, answers, out);
+        compareKeyFile(config, answers, out);
         final boolean isReached = answers.stream().anyMatch(answer ->
             answer.status() != null && !answer.address().isLoopback());
-        if (isReached && keys.isEmpty())
+        if (isReached && !config.hasCredentials())
         {
-            out.println("open: the cluster has no key file, so anyone who can reach a member has full access; see " +
-                "'synod keys --help'");
+            out.println("open: the cluster has no credentials, so anyone who can reach a member has full access; " +
+                "see 'synod keys --help'");
         }
-        else if (isReached && KeyFile.readIfNamed(keys).isOpen())
+        else if (isReached && Credentials.read(config).isOpen())
         {
-            out.println("open: " + keys + " has the line 'open'; while the members' key files have it too, anyone " +
-                "who can reach a member has full access");
+            out.println("open: " + Credentials.source(config) + " has the entry 'open'; while the members have it " +
+                "too, anyone who can reach a member has full access");
         }
     }
 
     /** Compares the members' key files with the operator's. The members may agree, and yet all be out of date. */
     private static void compareKeyFile(
-        final String file, final List<? extends MemberAnswer> answers, final PrintWriter out)
+        final TransportConfig config, final List<? extends MemberAnswer> answers, final PrintWriter out)
     {
         final Map<Long, Long> members = new KeyDiagnosis(answers).membersByFingerprint();
-        final Keys own = members.isEmpty() ? null : KeyFile.readIfNamed(file);
+        final Keys own = members.isEmpty() ? null : Credentials.read(config);
         if (own != null && own.party().isMember())
         {
             members.remove(own.fingerprint());
-            members.forEach((fingerprint, ids) -> out.println("keys: " + file + " has fingerprint " +
-                Keys.fingerprintText(own.fingerprint()) + ", but the key file on " + members(ids) + " has " +
-                Keys.fingerprintText(fingerprint)));
+            members.forEach((fingerprint, ids) -> out.println("keys: " + Credentials.source(config) +
+                " has fingerprint " + Keys.fingerprintText(own.fingerprint()) + ", but the key file on " +
+                members(ids) + " has " + Keys.fingerprintText(fingerprint)));
         }
     }
 
@@ -76,12 +77,16 @@ public final class StatusFormat
     }
 
     /** A hint that wrong credentials may be why no member answers. Members ignore such clients silently. */
-    public static String keyHint(final String keys)
+    public static String keyHint(final TransportConfig config)
     {
-        return keys.isEmpty() ?
-            "a cluster with a key file answers only clients with credentials: add --keys FILE" :
-            "the credentials in " + keys + " may be withdrawn, or based on a secret that the members do not have: " +
-                "compare 'synod keys show' for this file and theirs";
+        if (!config.secret().isEmpty())
+        {
+            return "the members may not have this secret: compare SYNOD_SECRET, or the option secret, with theirs";
+        }
+        return config.keys().isEmpty() ?
+            "a cluster with a key file answers only clients with credentials: add --keys FILE, or set SYNOD_SECRET" :
+            "the credentials in " + config.keys() + " may be withdrawn, or based on a secret that the members do not " +
+                "have: compare 'synod keys show' for this file and theirs";
     }
 
     public static String role(final MemberAnswer answer)

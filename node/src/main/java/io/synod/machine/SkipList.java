@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import org.agrona.collections.LongHashSet;
 
 import io.synod.protocol.ConfigException;
+import io.synod.support.PrivateFiles;
 import io.synod.system.PortableFiles;
 import io.synod.transport.MachineStep;
 
@@ -186,7 +187,7 @@ public final class SkipList
     private static void replace(final Path target, final Iterable<String> lines) throws IOException
     {
         final Path temporary = target.resolveSibling(target.getFileName() + ".tmp");
-        PortableFiles.sync(Files.write(temporary, lines));
+        PortableFiles.sync(Files.write(PrivateFiles.recreateFile(temporary), lines));
         PortableFiles.rename(temporary, target);
         PortableFiles.syncDirectory(target.toAbsolutePath().getParent());
     }

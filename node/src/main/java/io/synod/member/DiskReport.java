@@ -18,6 +18,7 @@ import io.synod.retention.RetentionConfig;
 import io.synod.retention.SizeCap;
 import io.synod.snapshot.SnapshotStore;
 import io.synod.support.FileTrees;
+import io.synod.support.PrivateFiles;
 import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.NamedLogsStatus;
@@ -95,7 +96,7 @@ final class DiskReport
         metrics.set(Metric.BACKUP_TIME, config.environment().time());
         try
         {
-            Files.write(config.directory().resolve(BACKUP), new byte[0]);
+            PrivateFiles.recreateFile(config.directory().resolve(BACKUP));
         }
         catch (final IOException ex)
         {

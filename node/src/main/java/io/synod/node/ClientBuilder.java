@@ -46,6 +46,15 @@ public final class ClientBuilder
         return option(NodeOptions.KEYS.name(), Objects.requireNonNull(file, "file must not be null").toString());
     }
 
+    /**
+     * Like {@link #keys}, with the members' secret, which gives all rights. The default is the environment variable
+     * {@code SYNOD_SECRET}.
+     */
+    public ClientBuilder secret(final String secret)
+    {
+        return option(NodeOptions.SECRET.name(), secret);
+    }
+
     /** Sets the local address at which the client receives responses. By default it is detected automatically. */
     public ClientBuilder responseHost(final String host)
     {

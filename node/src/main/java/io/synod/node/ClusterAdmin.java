@@ -22,6 +22,7 @@ import io.synod.failure.Reason;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.Proposal;
 import io.synod.session.Claimant;
+import io.synod.transport.aeron.Credentials;
 import io.synod.transport.aeron.MemberAddress;
 import io.synod.transport.client.MachineVersion;
 import io.synod.transport.client.MemberChange;
@@ -31,7 +32,6 @@ import io.synod.transport.client.SavedPosition;
 import io.synod.transport.client.SkipRequest;
 import io.synod.transport.client.SkipStatus;
 import io.synod.transport.client.SnapshotAnswer;
-import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Party;
 import io.synod.transport.keys.Party.Right;
 
@@ -108,7 +108,7 @@ public final class ClusterAdmin implements AutoCloseable
      */
     public static ClusterAdmin connect(final ClientConfig config)
     {
-        final Party party = KeyFile.partyOf(config.transport().keys());
+        final Party party = Credentials.party(config.transport());
         return new ClusterAdmin(party, party, new AdminCalls(config));
     }
 

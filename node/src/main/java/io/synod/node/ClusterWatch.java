@@ -13,7 +13,7 @@ import io.synod.diagnosis.StatusFormat;
 import io.synod.http.ClusterView;
 import io.synod.node.ClusterAdmin.Answer;
 import io.synod.support.Daemon;
-import io.synod.transport.keys.KeyFile;
+import io.synod.transport.aeron.Credentials;
 
 /**
  * Polls the status of all members once a second for the status page, while that page is being requested. It acts as an
@@ -97,7 +97,7 @@ final class ClusterWatch implements Supplier<ClusterView>, AutoCloseable
             {
                 final ClientConfig config = admin.config();
                 final Probes probes = Probes.ask(
-                    config.clusterName(), KeyFile.readIfNamed(config.transport().keys()), now, TIMEOUT.toNanos());
+                    config.clusterName(), Credentials.read(config.transport()), now, TIMEOUT.toNanos());
                 view = new ClusterView(ClusterSample.of((nowNs - beforeNs) / (double)INTERVAL_NS, before, now, probes),
                     StatusFormat.leader(now) == null ? null : subscriptions(admin), null);
             }

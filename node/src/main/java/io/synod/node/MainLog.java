@@ -6,7 +6,7 @@ import io.synod.OrderedLog;
 import io.synod.client.logs.ClusterLogs;
 import io.synod.client.logs.LogAccess;
 import io.synod.client.logs.LogConnector;
-import io.synod.transport.keys.KeyFile;
+import io.synod.transport.aeron.Credentials;
 import io.synod.transport.keys.Party;
 
 /**
@@ -48,7 +48,7 @@ public abstract class MainLog extends FutureLog
         if (admin == null)
         {
             final ClientConfig config = clientConfig();
-            final Party party = KeyFile.partyOf(config.transport().keys());
+            final Party party = Credentials.party(config.transport());
             admin = new ClusterAdmin(party, party, new AdminCalls(config, new AdminPoller.Shared(futures())));
         }
         return admin;

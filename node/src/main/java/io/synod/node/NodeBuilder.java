@@ -172,6 +172,15 @@ public final class NodeBuilder
         return option(NodeOptions.KEYS.name(), Objects.requireNonNull(file, "file must not be null").toString());
     }
 
+    /**
+     * Like {@link #keys}, with a secret of at least 32 random characters that all members and clients share. The
+     * default is the environment variable {@code SYNOD_SECRET}.
+     */
+    public NodeBuilder secret(final String secret)
+    {
+        return option(NodeOptions.SECRET.name(), secret);
+    }
+
     /** Lets a member without credentials serve the network. Anyone who can reach it has all rights. */
     public NodeBuilder open()
     {

@@ -26,6 +26,7 @@ import io.synod.server.ReaderLevel;
 import io.synod.transport.aeron.DriverMode;
 import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.aeron.TransportConfig;
+import io.synod.transport.keys.SecretText;
 
 import static io.synod.options.OptionType.BOOLEAN;
 import static io.synod.options.OptionType.COUNT;
@@ -72,7 +73,12 @@ final class NodeOptions
         .byDefault(NodeConfig.DEFAULT_CLUSTER_NAME));
     static final Option<String> KEYS = shared(config -> config.transport().keys(), Option.of("keys", PATH_TEXT,
         "Key file from `synod keys`, unreadable to other users. Encrypts and authenticates all UDP traffic.")
-        .byDefault("system property `synod.keys`, or none", values -> TransportConfig.defaults().keys()));
+        .byDefault("system property `synod.keys`, or none", NodeOptions::defaultKeys));
+    static final Option<String> SECRET = shared(config -> config.transport().secret(), Option.of("secret",
+        new OptionType<>("at least 32 random characters", NodeOptions::secret, String::valueOf),
+        "The cluster's [secret](../operating/security.md), in place of `keys`. Not allowed on the command line, or " +
+        "in a file that other users can read.")
+        .byDefault("variable `SYNOD_SECRET`, or none", NodeOptions::defaultSecret).secret());
     static final Option<Boolean> OPEN = member(Option.of("open", BOOLEAN,
         "Lets a member without credentials, and its gateways, serve the network. Anyone who can reach them has all " +
         "rights.")
@@ -365,6 +371,22 @@ final class NodeOptions
             values = copyValue.apply(values, config);
         }
         return values;
+    }
+
+    private static String defaultKeys(final OptionValues values)
+    {
+        return values.isSet(SECRET) && !values.get(SECRET).isEmpty() ? "" : TransportConfig.defaults().keys();
+    }
+
+    private static String defaultSecret(final OptionValues values)
+    {
+        return values.get(KEYS).isEmpty() ? TransportConfig.defaults().secret() : "";
+    }
+
+    private static String secret(final String name, final String text)
+    {
+        SecretText.parse(text);
+        return text;
     }
 
     private static String zone(final String name, final String text)

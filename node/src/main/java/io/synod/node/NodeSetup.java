@@ -39,7 +39,7 @@ public final class NodeSetup
     static NodeSetup of(final OptionValues values)
     {
         final NodeSetup setup = new NodeSetup(OptionViews.node(values), values, StartRules.DEFAULT.listenNs());
-        if (!setup.live.clients().isEmpty() && setup.config.transport().keys().isEmpty())
+        if (!setup.live.clients().isEmpty() && !setup.config.transport().hasCredentials())
         {
             throw new ConfigException("clients.commandsPerSecond and clients.bytesPerSecond need keys, because " +
                 "clients have no names without them: create a key file with 'synod keys new'");

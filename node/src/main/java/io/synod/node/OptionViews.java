@@ -105,6 +105,7 @@ final class OptionViews
             values.get(NodeOptions.LOOPBACK_MTU_LENGTH),
             values.get(NodeOptions.SOCKET_BUFFER_LENGTH),
             values.get(NodeOptions.RECEIVER_WINDOW_LENGTH),
-            values.get(NodeOptions.KEYS));
+            values.get(NodeOptions.KEYS),
+            values.get(NodeOptions.SECRET));
     }
 }

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import io.synod.options.Option;
 import io.synod.options.OptionText;
 import io.synod.protocol.ConfigException;
+import io.synod.transport.keys.KeyFile;
 
 /**
  * Reads options from files and command lines. Rejects what Java would silently misread: a repeated option, a comment
@@ -57,7 +58,12 @@ public final class Options
     {
         try
         {
-            return parse(file, decode(file, Files.readAllBytes(file)).lines().toList());
+            final Properties properties = parse(file, decode(file, Files.readAllBytes(file)).lines().toList());
+            if (properties.containsKey(NodeOptions.SECRET.name()))
+            {
+                KeyFile.checkPrivate(file, "the options file " + file + " has a secret, and");
+            }
+            return properties;
         }
         catch (final NoSuchFileException ex)
         {

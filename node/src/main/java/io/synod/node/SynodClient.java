@@ -7,7 +7,7 @@ import io.synod.client.aeron.SharedChannels;
 import io.synod.client.logs.LogConnector;
 import io.synod.runtime.JvmFlags;
 import io.synod.runtime.LibraryVersions;
-import io.synod.transport.keys.KeyFile;
+import io.synod.transport.aeron.Credentials;
 
 /**
  * A client of a cluster that runs in other processes.
@@ -30,7 +30,7 @@ public final class SynodClient extends MainLog
     private static LogConnector newConnector(final ClientConfig config)
     {
         final LogConnector.Owner owner = new LogConnector.Owner("the client",
-            KeyFile.partyOf(config.transport().keys()), config.times(), Members.NOBODY, config.maxCommandLength(),
+            Credentials.party(config.transport()), config.times(), Members.NOBODY, config.maxCommandLength(),
             () -> null);
         final PollingThreads threads = PollingThreads.ofClient(config.transport());
         final SharedChannels channels = new SharedChannels(

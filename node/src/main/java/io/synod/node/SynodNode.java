@@ -501,7 +501,7 @@ public final class SynodNode extends MainLog
         return ClientConfig.defaults(config.members().toString())
             .withClusterName(config.clusterName())
             .withResponseHost(listen.responseHost(config.members()))
-            .withTransport(TransportConfig.defaults().withKeys(config.transport().keys()));
+            .withTransport(TransportConfig.defaults().withCredentialsOf(config.transport()));
     }
 
     /**

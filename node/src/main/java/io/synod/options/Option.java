@@ -178,12 +178,24 @@ public final class Option<T>
 
     T parse(final String label, final String given)
     {
-        final String text = OptionText.trim(label, given);
+        final String text = isSecret ? trimSecret(label, given) : OptionText.trim(label, given);
         if (text.isEmpty() && example != null)
         {
             throw missing();
         }
         return type.parser().apply(label, text);
+    }
+
+    private static String trimSecret(final String label, final String given)
+    {
+        try
+        {
+            return OptionText.trim(label, given);
+        }
+        catch (final ConfigException quotesTheValue)
+        {
+            throw new ConfigException(label + " is in quotes, which would be part of the value: remove them");
+        }
     }
 
     void checkRange(final String label, final T value)

@@ -13,6 +13,7 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.support.Daemon;
+import io.synod.support.PrivateFiles;
 
 /**
  * Copies a node's metrics from memory to the {@link MetricsFile} ten times a second, with write calls on a dedicated
@@ -53,7 +54,7 @@ final class MetricsWriter implements AutoCloseable
      */
     static MetricsWriter start(final Path path, final ByteBuffer memory, final String threadName) throws IOException
     {
-        final FileChannel file = FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+        final FileChannel file = FileChannel.open(PrivateFiles.createFile(path), StandardOpenOption.WRITE);
         try
         {
             final MetricsWriter writer = new MetricsWriter(memory, file, threadName);

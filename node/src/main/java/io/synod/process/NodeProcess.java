@@ -55,6 +55,7 @@ import io.synod.protocol.MemberSet;
 import io.synod.runtime.FaultStop;
 import io.synod.support.Daemon;
 import io.synod.support.TemporaryFiles;
+import io.synod.transport.aeron.Credentials;
 import io.synod.transport.aeron.ListenAddress;
 import io.synod.transport.aeron.NapIdleStrategy;
 import io.synod.transport.aeron.Probe;
@@ -62,7 +63,6 @@ import io.synod.transport.aeron.Sleeper;
 import io.synod.transport.aeron.TransportDriver;
 import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.MachineMethod;
-import io.synod.transport.keys.KeyFile;
 
 /**
  * The parts of a node that exist once per process: the media driver, the threads, the fault register and the metrics
@@ -269,7 +269,7 @@ public final class NodeProcess implements AutoCloseable
         final ProcessConfig config, final ReplicatedStateMachine machine, final ReplicatedStateMachine spare)
     {
         final MemberConfig memberConfig = config.member();
-        KeyFile.readIfNamed(memberConfig.transport().keys());
+        Credentials.read(memberConfig.transport());
         HeapCheck.check(memberConfig.replica().limits(), Runtime.getRuntime().maxMemory());
         PendingMounts.OF_SYSTEM.check(memberConfig.directory(), memberConfig.start());
         StartChecks.checkRights(memberConfig.directory());

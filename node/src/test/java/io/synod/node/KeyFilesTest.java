@@ -96,7 +96,7 @@ final class KeyFilesTest
             {
                 final List<ClusterAdmin.Answer> now = admin.status(Duration.ofSeconds(1));
                 final List<Symptom> found = Diagnosis.of(now, now, Probes.ask(
-                    config.clusterName(), KeyFile.readIfNamed(config.transport().keys()), now, 100_000_000));
+                    config.clusterName(), KeyFile.read(Path.of(config.transport().keys())), now, 100_000_000));
                 if (found.size() == starts.length &&
                     IntStream.range(0, starts.length).allMatch(i -> found.get(i).found().startsWith(starts[i])))
                 {

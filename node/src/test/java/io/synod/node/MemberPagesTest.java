@@ -37,6 +37,7 @@ import io.synod.StateTable;
 import io.synod.journal.Durability;
 import io.synod.protocol.ConfigException;
 import io.synod.testkit.PrometheusRules;
+import io.synod.transport.aeron.TransportConfig;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Keys;
@@ -64,10 +65,11 @@ final class MemberPagesTest
     {
         final HttpRequest.Builder request = HttpRequest.newBuilder(
             URI.create("http://127.0.0.1:" + node.httpPort() + path)).timeout(Duration.ofSeconds(20));
-        // If all tests run with credentials, the page shows names only with a token.
-        final Keys keys = KeyFile.readIfNamed(System.getProperty("synod.keys", ""));
-        if (keys != null)
+        // If all tests run with credentials, the page needs a token.
+        final String file = TransportConfig.defaults().keys();
+        if (!file.isEmpty())
         {
+            final Keys keys = KeyFile.read(Path.of(file));
             request.header("Authorization", "Bearer " + PageToken.create(keys, Instant.now().plusSeconds(60)));
         }
         return HttpClient.newHttpClient().send(request.build(), HttpResponse.BodyHandlers.ofString());

@@ -67,6 +67,7 @@ final class NodeOptionsTest
         Map.entry("transport.socketBufferLength", "3m"),
         Map.entry("transport.receiverWindowLength", "256k"),
         Map.entry("keys", "cluster.keys"),
+        Map.entry("secret", "51e7a0c93d6b48f2a7c05d19e3f86b24"),
         Map.entry("sessionTimeout", "20s"),
         Map.entry("maxConnections", "99"),
         Map.entry("idleMode", "yield"),
@@ -127,11 +128,15 @@ final class NodeOptionsTest
     @Test
     void aConfigurationHasTheValuesThatItWasLoadedFrom()
     {
-        final Properties properties = new Properties();
-        NodeOptions.ofConfig().forEach(option -> properties.setProperty(option.name(), valueOf(option.name())));
+        for (final String omitted : List.of("keys", "secret"))
+        {
+            final Properties properties = new Properties();
+            NodeOptions.ofConfig().forEach(option -> properties.setProperty(option.name(), valueOf(option.name())));
+            properties.remove(omitted);
 
-        assertEquals(List.of(), NodeSetup.load(properties).values()
-            .changesTo(NodeSetup.of(NodeConfig.load(properties)).values(), NodeOptions.ofMember()));
+            assertEquals(List.of(), NodeSetup.load(properties).values()
+                .changesTo(NodeSetup.of(NodeConfig.load(properties)).values(), NodeOptions.ofMember()));
+        }
     }
 
     @Test
@@ -161,7 +166,7 @@ final class NodeOptionsTest
     /** Not all that read keys think of a transport. */
     private static String propertyOf(final String component)
     {
-        return component.replace("transport.keys", "keys");
+        return component.replace("transport.keys", "keys").replace("transport.secret", "secret");
     }
 
     private static String valueOf(final String name)

@@ -25,6 +25,7 @@ import io.synod.client.aeron.RawClient.Line;
 import io.synod.protocol.ConfigException;
 import io.synod.transport.client.SnapshotOutcome;
 import io.synod.transport.keys.KeyFile;
+import io.synod.transport.keys.SecretText;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -160,6 +161,25 @@ final class OwnershipTest
             assertEquals(2, readOneAs(cluster, "accounts"));
             assertTrue(accounts.removeSubscription("billing", LONG));
             assertEquals(List.of(), accounts.subscriptions(LONG).orElseThrow());
+        }
+    }
+
+    @Test
+    void aMemberWithASecretTellsClientsApartByTheirKeyFiles() throws Exception
+    {
+        final String secret = "51e7a0c93d6b48f2a7c05d19e3f86b24";
+        Files.delete(credentials.clusterFile);
+        KeyFile.write(credentials.clusterFile, SecretText.parse(secret));
+        try (TestCluster cluster = new TestCluster(directory, 1, id -> new GuardedMachine(),
+            config -> NodeSetup.of(config.withTransport(config.transport().withSecret(secret)))))
+        {
+            for (int i = 0; i < 20; i++)
+            {
+                cluster.node(0).append(new byte[1]).get();
+            }
+
+            assertEquals(1, readOneAs(cluster, "accounts"));
+            assertCannotMove(cluster, "reports");
         }
     }
 

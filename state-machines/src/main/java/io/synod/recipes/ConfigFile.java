@@ -13,11 +13,12 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
 
+import io.synod.support.PrivateFiles;
 import io.synod.system.PortableFiles;
 
 /**
  * The local copy of a {@link LiveConfig}: a UTF-8 file in the format of {@link Properties}. Its modification time
- * records when the values were last known to be up to date.
+ * records when the values were last known to be up to date. Only its owner can read it.
  */
 final class ConfigFile
 {
@@ -83,9 +84,9 @@ final class ConfigFile
             append(lines, text, false);
             lines.append('\n');
         });
-        final Path next = path.resolveSibling(path.getFileName() + ".new");
+        final Path next = PrivateFiles.recreateFile(path.resolveSibling(path.getFileName() + ".new"));
         Files.write(next, lines.toString().getBytes(StandardCharsets.UTF_8),
-            StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.SYNC);
+            StandardOpenOption.WRITE, StandardOpenOption.SYNC);
         setAge(next, age);
         PortableFiles.rename(next, path);
     }

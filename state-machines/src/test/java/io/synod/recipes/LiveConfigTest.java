@@ -3,6 +3,7 @@ package io.synod.recipes;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -16,6 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -104,6 +106,10 @@ class LiveConfigTest
             assertTrue(config.isConnected());
         }
         assertTrue(Files.readString(file).contains("\nlimit = 100\n"), "people can read it");
+        if (!OS.WINDOWS.isCurrentOs())
+        {
+            assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+        }
         final UnsureLog log = new UnsureLog(TestCluster.node());
         log.holdBack(kind -> true);
         try (Store store = Store.on(log); LiveConfig config = LiveConfig.of(store, "hard", file))

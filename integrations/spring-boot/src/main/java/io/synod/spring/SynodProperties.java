@@ -7,6 +7,7 @@ import java.util.Map;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
 import io.synod.node.Options;
+import io.synod.protocol.ConfigException;
 
 /**
  * The {@code synod.*} properties. An unknown property makes the startup fail.
@@ -16,6 +17,7 @@ import io.synod.node.Options;
  * @param dataDirectory Where this member stores its data. Required for a member.
  * @param clusterName   Separates clusters on one network. Must be the same on all members and clients.
  * @param keys          Path of a key file from "synod keys". Encrypts and authenticates all traffic.
+ * @param secret        The cluster's secret, of at least 32 random characters, in place of a key file.
  * @param options       Any other member or client option, as in an options file. Names ignore case, dots and dashes.
  */
 @ConfigurationProperties(prefix = "synod", ignoreUnknownFields = false)
@@ -26,6 +28,7 @@ public record SynodProperties(
     String dataDirectory,
     String clusterName,
     String keys,
+    String secret,
     Map<String, String> options)
 {
     /** Returns the options to pass to the node's or client's builder, keyed by option name. */
@@ -41,10 +44,27 @@ public record SynodProperties(
         {
             all.put("clusterName", clusterName);
         }
-        if (keys != null && !keys.isEmpty())
+        if (keys != null)
         {
             all.put("keys", keys);
         }
+        // Spring binds the variable SYNOD_SECRET to this property. As elsewhere, a key file takes precedence over it.
+        if (secret != null && !(all.containsKey("keys") && secret.equals(System.getenv("SYNOD_SECRET"))))
+        {
+            all.put("secret", secret);
+        }
+        if (all.containsKey("keys") && all.get("keys").isBlank())
+        {
+            throw new ConfigException("synod.keys is empty: name a key file, or remove the property");
+        }
         return all;
+    }
+
+    /** Omits the secret, and the options, which may have it too. */
+    @Override
+    public String toString()
+    {
+        return "SynodProperties[members=" + members + ", memberId=" + memberId + ", dataDirectory=" + dataDirectory +
+            ", clusterName=" + clusterName + ", keys=" + keys + "]";
     }
 }

@@ -226,6 +226,8 @@ class StartupErrorsTest
         assertFails(Starter.class, MEMBERS + " --synod.memberd=0", "synod.memberd");
         assertFails(Starter.class, MEMBERS + " --synod.options.responseHots=a", "did you mean responseHost?");
         assertFails(Starter.class, MEMBERS + " --synod.keys=" + directory.resolve("absent.keys"), "absent.keys");
+        assertFails(Starter.class, MEMBERS + " --synod.keys=", "synod.keys is empty");
+        assertFails(Starter.class, MEMBERS + " --synod.secret=${NOT_SET}", "was not expanded");
     }
 
     @Test

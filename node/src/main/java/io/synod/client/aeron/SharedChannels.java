@@ -124,7 +124,7 @@ public final class SharedChannels
     /** Enables probes, which find out why no member responds while a connection waits. */
     public void probeSilentMembers(final String clusterName)
     {
-        diagnosis.probeWith(new SilenceProbe(clusterName, config.keys()));
+        diagnosis.probeWith(new SilenceProbe(clusterName, config));
     }
 
     /** Sets the search for nodes. It runs repeatedly while a named log has a replica on a node that is unknown here. */

@@ -14,10 +14,11 @@ import io.synod.failure.Reason;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.MemberSet;
 import io.synod.support.Daemon;
+import io.synod.transport.aeron.Credentials;
 import io.synod.transport.aeron.MemberAddress;
 import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.aeron.Probe;
-import io.synod.transport.keys.KeyFile;
+import io.synod.transport.aeron.TransportConfig;
 import io.synod.transport.keys.Keys;
 
 /**
@@ -26,9 +27,9 @@ import io.synod.transport.keys.Keys;
  * blames the credentials.
  *
  * @param clusterName the client's cluster name.
- * @param keyFile     the client's key file; empty if it has none.
+ * @param transport   has the client's credentials, if any.
  */
-record SilenceProbe(String clusterName, String keyFile)
+record SilenceProbe(String clusterName, TransportConfig transport)
 {
     private static final int TIMEOUT_MS = 250;
 
@@ -48,7 +49,7 @@ record SilenceProbe(String clusterName, String keyFile)
         final Keys keys;
         try
         {
-            keys = KeyFile.readIfNamed(keyFile);
+            keys = Credentials.read(transport);
         }
         catch (final ConfigException ex)
         {
@@ -72,8 +73,9 @@ record SilenceProbe(String clusterName, String keyFile)
             case OTHER_CLUSTER -> new WaitCause(Reason.WRONG_CLUSTER,
                 "this client has clusterName '" + clusterName + "', but " + found + ". Correct clusterName or members");
             case OTHER_ID -> new WaitCause(Reason.WRONG_CLUSTER, found + ". Use the same members as the cluster does");
-            case WITHOUT_CREDENTIALS -> new WaitCause(Reason.WRONG_CREDENTIALS, "this client has the key file " +
-                keyFile + ", but " + found + ". Check members, and that they were started with the option keys");
+            case WITHOUT_CREDENTIALS -> new WaitCause(Reason.WRONG_CREDENTIALS, "this client has " +
+                (transport.keys().isEmpty() ? "a secret" : "the key file " + transport.keys()) + ", but " + found +
+                ". Check members, and that they were started with the option keys, or a secret");
             case STARTING -> new WaitCause(Reason.NO_LEADER,
                 "the cluster has not formed yet: " + found + ". Start the missing members");
             case RUNNING -> new WaitCause(Reason.UNREACHABLE, "no member serves this client, although " + found +
@@ -91,11 +93,11 @@ record SilenceProbe(String clusterName, String keyFile)
             return new WaitCause(Reason.UNREACHABLE, "the members have stopped responding: " + found + ". They are " +
                 "paused, a firewall drops UDP, or they no longer accept this client's credentials: run 'synod doctor'");
         }
-        return new WaitCause(Reason.WRONG_CREDENTIALS, (keyFile.isEmpty() ?
+        return new WaitCause(Reason.WRONG_CREDENTIALS, (!transport.hasCredentials() ?
             "the members probably require credentials, and this client has none: " :
-            "the members probably reject the credentials in " + keyFile + ": ") + found +
-            ". Set the option keys to a current file from 'synod keys client'. A firewall that drops UDP, or a " +
-            "member that is paused or still starting, looks the same");
+            "the members probably reject the credentials in " + Credentials.source(transport) + ": ") + found +
+            ". Set the option keys to a current file from 'synod keys client', or SYNOD_SECRET to the members' " +
+            "secret. A firewall that drops UDP, or a member that is paused or still starting, looks the same");
     }
 
     private Finding ask(final MemberAddress address, final Keys keys)

@@ -118,7 +118,7 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
     public RequestInbox checked(
         final RequestInbox inbox, final LongUnaryOperator sessionOwners, final RightsCheck.Authorizer authorizer)
     {
-        return config.keys().isEmpty() ? inbox : new RightsCheck(inbox, scope, this::sender,
+        return !config.hasCredentials() ? inbox : new RightsCheck(inbox, scope, this::sender,
             new RightsCheck.Owners(this::ownerOf, sessionOwners), authorizer,
             line -> audit.orders.write(line, clock.nanoTime()), line -> audit.refusals.write(line, clock.nanoTime()));
     }
@@ -137,7 +137,7 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
     /** The owner id of the current request's sender; 0 without a key file. */
     private long owner()
     {
-        return config.keys().isEmpty() ? 0 : sender().owner();
+        return !config.hasCredentials() ? 0 : sender().owner();
     }
 
     /**
@@ -179,7 +179,7 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
     /** The sender's name in the key file; empty for members, and without a key file. */
     public String client()
     {
-        return config.keys().isEmpty() ? "" : ingress.sender().name();
+        return !config.hasCredentials() ? "" : ingress.sender().name();
     }
 
     @Override

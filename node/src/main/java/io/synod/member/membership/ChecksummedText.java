@@ -10,6 +10,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.zip.CRC32C;
 
+import io.synod.support.PrivateFiles;
 import io.synod.system.PortableFiles;
 
 /** Writes and checks small ASCII files whose last line is a checksum of the other lines. */
@@ -31,9 +32,8 @@ public final class ChecksummedText
         final String crc = crcOf(text.toString());
         text.append(CRC).append(crc).append('\n');
         final Path path = directory.resolve(name);
-        final Path temporary = directory.resolve(name + ".tmp");
-        try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.CREATE,
-            StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING))
+        final Path temporary = PrivateFiles.recreateFile(directory.resolve(name + ".tmp"));
+        try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE))
         {
             final ByteBuffer bytes = ByteBuffer.wrap(text.toString().getBytes(StandardCharsets.US_ASCII));
             while (bytes.hasRemaining())

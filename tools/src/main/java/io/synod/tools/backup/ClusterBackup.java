@@ -27,7 +27,7 @@ import io.synod.messaging.Messaging;
 import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
 import io.synod.topics.transactional.TransactionKeys;
-import io.synod.transport.keys.KeyFile;
+import io.synod.transport.aeron.Credentials;
 import io.synod.transport.keys.Party;
 import io.synod.transport.keys.Party.Right;
 
@@ -82,7 +82,7 @@ final class ClusterBackup implements AutoCloseable
         this.settings = settings;
         this.messages = messages;
         this.isStopped = isStopped;
-        party = KeyFile.partyOf(config.transport().keys());
+        party = Credentials.party(config.transport());
         if (settings.names.isEmpty())
         {
             // Require the rights on all logs. The catalog lists only the logs that the client's grants cover, so any

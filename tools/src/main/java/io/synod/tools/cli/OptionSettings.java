@@ -22,7 +22,7 @@ import io.synod.protocol.ConfigException;
 public class OptionSettings
 {
     /** Options that clients and members must have in common. */
-    private static final Set<String> SHARED = Set.of("members", "clusterName", "keys");
+    private static final Set<String> SHARED = Set.of("members", "clusterName", "keys", "secret");
 
     @Option(
         names = "--config",
@@ -34,8 +34,8 @@ public class OptionSettings
     @Option(
         names = "--keys",
         paramLabel = "FILE",
-        description = "The key file, from 'synod keys'. Default: none; in a cluster without keys, anyone who can " +
-            "reach a member has all rights.")
+        description = "The key file, from 'synod keys'. Default: the secret in the environment variable " +
+            "SYNOD_SECRET, if it is set.")
     private String keys;
 
     @Option(
@@ -93,6 +93,15 @@ public class OptionSettings
 
     private Properties overridden(final Properties properties, final Map<String, String> commandLine)
     {
+        if (settings.containsKey("secret"))
+        {
+            throw new ConfigException("--set secret is not allowed, because other users can see a command line: " +
+                "set the environment variable SYNOD_SECRET instead");
+        }
+        if (keys != null)
+        {
+            properties.remove("secret");
+        }
         settings.forEach(properties::setProperty);
         final Map<String, String> flags = new HashMap<>(commandLine);
         flags.put("keys", keys);

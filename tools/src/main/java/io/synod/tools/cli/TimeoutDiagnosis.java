@@ -10,8 +10,8 @@ import io.synod.diagnosis.Probes;
 import io.synod.diagnosis.Symptom;
 import io.synod.node.ClientConfig;
 import io.synod.protocol.ConfigException;
+import io.synod.transport.aeron.Credentials;
 import io.synod.transport.aeron.MemberAddress;
-import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Keys;
 
 /** Probes the members to explain why a command got no response. It names a cause only if the probes prove it. */
@@ -24,7 +24,7 @@ public record TimeoutDiagnosis(List<MemberAddress> members, Probes probes, Strin
         config.members().forEach(members::add);
         try
         {
-            final Keys keys = KeyFile.readIfNamed(config.transport().keys());
+            final Keys keys = Credentials.read(config.transport());
             return new TimeoutDiagnosis(members, Probes.ask(config.clusterName(), keys, members),
                 keys == null ? "" : keys.party().noteOnOlderMembers());
         }

@@ -14,12 +14,14 @@ import io.synod.protocol.ConfigException;
 import io.synod.tools.cli.CommandGroup;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.ToolVersion;
+import io.synod.transport.aeron.TransportConfig;
 import io.synod.transport.keys.Grants;
 import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Keys;
 import io.synod.transport.keys.PageToken;
 import io.synod.transport.keys.Party;
 import io.synod.transport.keys.SaslLogin;
+import io.synod.transport.keys.SecretText;
 
 /** Creates and changes the key files that control access to a cluster. */
 @Command(
@@ -48,9 +50,31 @@ public final class KeysCommand extends CommandGroup
         mixinStandardHelpOptions = true,
         versionProvider = ToolVersion.class,
         description = "Creates the key file of a cluster. Anyone who has this file has all rights.")
-    int create(@Parameters(paramLabel = "FILE", description = "File to create, with mode 600.") final Path file)
+    int create(
+        @Option(
+            names = "--from-secret",
+            description = "Takes the secret from SYNOD_SECRET, so that members can switch to the file one at a time.")
+        final boolean isFromSecret,
+        @Parameters(paramLabel = "FILE", description = "File to create, with mode 600.") final Path file)
     {
-        return write(file, "copy it to all members, and start them with --keys", Keys.create());
+        return write(file, "copy it to all members, and start them with --keys",
+            isFromSecret ? ofSecret("--from-secret needs the environment variable SYNOD_SECRET") : Keys.create());
+    }
+
+    private static Keys ofSecret(final String ifMissing)
+    {
+        final String secret = System.getenv(TransportConfig.SECRET_VARIABLE);
+        if (secret == null)
+        {
+            throw new ConfigException(ifMissing);
+        }
+        return SecretText.parse(secret);
+    }
+
+    private static Keys ofFileOrSecret(final Path file, final String argument)
+    {
+        return file != null ? KeyFile.read(file) :
+            ofSecret(argument + " is missing: name a key file, or set the environment variable SYNOD_SECRET");
     }
 
     @Command(
@@ -62,9 +86,8 @@ public final class KeysCommand extends CommandGroup
         @Parameters(index = "0", paramLabel = "NAME", description = "The client's name.") final String name,
         @Option(
             names = "--from",
-            required = true,
             paramLabel = "FILE",
-            description = "The cluster's key file.") final Path cluster,
+            description = "The cluster's key file. Default: the secret in SYNOD_SECRET.") final Path cluster,
         @Option(
             names = "--may",
             paramLabel = "RIGHTS",
@@ -94,7 +117,7 @@ public final class KeysCommand extends CommandGroup
         final Party party = grants != null ?
             Party.client(name, Grants.parse(grants)) : Party.client(name, Party.Right.parse(rights), prefix);
         return write(file, "give it only to " + name + (party.hasGrantForm() ? NEW_RELEASE + " and the client" : ""),
-            KeyFile.read(cluster).forClient(logs == null ? party : party.withLogs(logs)));
+            ofFileOrSecret(cluster, "--from").forClient(logs == null ? party : party.withLogs(logs)));
     }
 
     private static void requireOne(final String rights, final List<String> grants)
@@ -186,7 +209,7 @@ public final class KeysCommand extends CommandGroup
         name = "page-token",
         mixinStandardHelpOptions = true,
         versionProvider = ToolVersion.class,
-        description = "Prints a token that lets the status page show the names of locks, leases and subscriptions. " +
+        description = "Prints a token that opens the status page of a cluster with credentials. " +
             "It grants nothing else, and stops working when the credentials do.")
     int pageToken(
         @Option(
@@ -195,15 +218,17 @@ public final class KeysCommand extends CommandGroup
             paramLabel = "N",
             description = "How many hours the token is valid. Default: 12.") final int hours,
         @Parameters(
+            arity = "0..1",
             paramLabel = "FILE",
-            description = "The cluster's key file, or client credentials with the right to read and no prefix.")
+            description = "The cluster's key file, or client credentials with the right to read and no prefix. " +
+                "Default: the secret in SYNOD_SECRET.")
         final Path file)
     {
         if (hours < 1)
         {
             throw new ConfigException("--hours " + hours + " must be at least 1");
         }
-        out().println(PageToken.create(KeyFile.read(file), Instant.now().plus(Duration.ofHours(hours))));
+        out().println(PageToken.create(ofFileOrSecret(file, "FILE"), Instant.now().plus(Duration.ofHours(hours))));
         return Exit.OK;
     }
 

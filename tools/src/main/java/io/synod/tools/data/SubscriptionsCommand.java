@@ -21,7 +21,7 @@ import io.synod.tools.cli.JsonLines;
 import io.synod.tools.cli.LogChoice;
 import io.synod.tools.cli.TimeOption;
 import io.synod.tools.cli.TimeoutDiagnosis;
-import io.synod.transport.keys.KeyFile;
+import io.synod.transport.aeron.Credentials;
 
 /** Lists, removes and reassigns named subscriptions. */
 @Command(
@@ -93,7 +93,7 @@ public final class SubscriptionsCommand extends ClientCommand
             {
                 return assign(admin, arguments.get(1), arguments.get(2));
             }
-            if (isAction("remove", 1) && !KeyFile.partyOf(config.transport().keys()).mayReadLog())
+            if (isAction("remove", 1) && !Credentials.party(config.transport()).mayReadLog())
             {
                 // These credentials lack the right to list subscriptions, so skip the check that the name exists.
                 return remove(admin, arguments.get(1));

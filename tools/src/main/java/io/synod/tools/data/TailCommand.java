@@ -134,7 +134,7 @@ public final class TailCommand extends ClientCommand
             if (endSequence < 0)
             {
                 return unreachable("no member of " + config.members() + " responds; run 'synod doctor' to find the " +
-                    "cause. Keys: " + StatusFormat.keyHint(config.transport().keys()));
+                    "cause. Keys: " + StatusFormat.keyHint(config.transport()));
             }
             final int exitCode = print(config, fromSequence, endSequence, stop);
             if (exitCode != Exit.OK)

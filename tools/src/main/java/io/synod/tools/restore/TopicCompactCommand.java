@@ -31,7 +31,7 @@ import io.synod.topics.compaction.Compaction;
 import io.synod.topics.format.StoredBatch;
 import io.synod.topics.format.TopicLogs;
 import io.synod.topics.format.TopicParts;
-import io.synod.transport.keys.KeyFile;
+import io.synod.transport.aeron.Credentials;
 import io.synod.transport.keys.Party;
 import io.synod.transport.keys.Party.Right;
 
@@ -172,7 +172,7 @@ public final class TopicCompactCommand extends LogsTool
     /** Checks what would otherwise fail only after the drop. */
     private void requireSupport() throws InterruptedException
     {
-        final Party party = KeyFile.partyOf(config().transport().keys());
+        final Party party = Credentials.party(config().transport());
         for (final Right right : List.of(Right.ADMINISTER, Right.APPEND, Right.READ))
         {
             party.on(names.prefix()).require(right);

@@ -37,10 +37,10 @@ import io.synod.tools.cli.ClientCommand;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.TimeOption;
 import io.synod.tools.cli.TimeoutDiagnosis;
+import io.synod.transport.aeron.Credentials;
 import io.synod.transport.client.Alarm;
 import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.MemberStatus;
-import io.synod.transport.keys.KeyFile;
 
 /** Prints what is wrong with a cluster, what it means and what to do. */
 @Command(
@@ -98,7 +98,7 @@ public final class DoctorCommand extends ClientCommand
         }
         final PrintWriter out = out();
         final TimeoutDiagnosis diagnosis = new TimeoutDiagnosis(now.stream().map(Answer::address).toList(),
-            Probes.ask(current.clusterName(), KeyFile.readIfNamed(current.transport().keys()), now, timeoutNs), "");
+            Probes.ask(current.clusterName(), Credentials.read(current.transport()), now, timeoutNs), "");
         final int exitCode = report(before, now, diagnosis, current, out);
         new VersionDiagnosis(now).notes().forEach(note -> out.println("note: " + note));
         RetainedCommands.note(now).ifPresent(note -> out.println("note: " + note));
@@ -109,7 +109,7 @@ public final class DoctorCommand extends ClientCommand
             "clients.minReaderRelease=1.0.0"));
         if (diagnosis.cause().isEmpty() || now.stream().anyMatch(answer -> answer.status() != null))
         {
-            StatusFormat.printKeyAdvice(current.transport().keys(), now, out);
+            StatusFormat.printKeyAdvice(current.transport(), now, out);
         }
         LinkFormat.print(out, now);
         return exitCode;

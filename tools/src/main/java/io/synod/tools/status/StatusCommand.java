@@ -100,7 +100,7 @@ public final class StatusCommand extends ClientCommand
             // Skip the advice on keys if a member answered a probe, which proves that it accepts our credentials.
             if (diagnosis == null || !diagnosis.probes().areAnyAnswered())
             {
-                StatusFormat.printKeyAdvice(config.transport().keys(), answers, out);
+                StatusFormat.printKeyAdvice(config.transport(), answers, out);
             }
         }
         if (answered == 0)

@@ -19,7 +19,7 @@ import io.synod.node.ClusterAdmin.Answer;
 import io.synod.tools.cli.ClientCommand;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.TimeOption;
-import io.synod.transport.keys.KeyFile;
+import io.synod.transport.aeron.Credentials;
 
 /** Shows a cluster's status in a terminal, and refreshes it continuously. */
 @Command(
@@ -78,7 +78,7 @@ public final class TopCommand extends ClientCommand
                 if (now.size() == before.size())
                 {
                     final Probes probes = Probes.ask(
-                        config.clusterName(), KeyFile.readIfNamed(config.transport().keys()), now, TIMEOUT.toNanos());
+                        config.clusterName(), Credentials.read(config.transport()), now, TIMEOUT.toNanos());
                     final double seconds = (nowNs - beforeNs) / (double)TimeUnit.SECONDS.toNanos(1);
                     final ClusterSample sample = ClusterSample.of(seconds, before, now, probes);
                     out().print(Ansi.AUTO.enabled() ? CLEAR : "");

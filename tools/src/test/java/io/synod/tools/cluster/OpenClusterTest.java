@@ -30,7 +30,7 @@ final class OpenClusterTest
         final ClientConfig open = ClientConfig.defaults("0=" + host + ":20110");
         final ClientConfig config = open.withTransport(open.transport().withKeys(keys));
         final StringWriter out = new StringWriter();
-        StatusFormat.printKeyAdvice(config.transport().keys(),
+        StatusFormat.printKeyAdvice(config.transport(),
             List.of(new Answer(
                 config.members().address(0), reach, reach == Reach.ANSWERED ? new MemberStatus() : null)),
             new PrintWriter(out, true));
@@ -42,10 +42,10 @@ final class OpenClusterTest
     {
         final Path keys = directory.resolve("cluster.keys");
         KeyFile.write(keys, Keys.create());
-        assertTrue(told("192.0.2.1", Reach.ANSWERED, "").startsWith("open: the cluster has no key file"));
+        assertTrue(told("192.0.2.1", Reach.ANSWERED, "").startsWith("open: the cluster has no credentials"));
         assertEquals("", told("192.0.2.1", Reach.ANSWERED, keys.toString()));
         Files.writeString(keys, "open\n", StandardOpenOption.APPEND);
-        assertTrue(told("192.0.2.1", Reach.ANSWERED, keys.toString()).contains("has the line 'open'"));
+        assertTrue(told("192.0.2.1", Reach.ANSWERED, keys.toString()).contains("has the entry 'open'"));
         assertEquals("", told("127.0.0.1", Reach.ANSWERED, ""));
     }
 

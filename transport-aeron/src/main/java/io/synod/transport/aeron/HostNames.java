@@ -13,6 +13,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 import io.synod.protocol.ConfigException;
+import io.synod.protocol.ConfigException.Prospect;
 import io.synod.support.Daemon;
 
 /**
@@ -106,7 +107,7 @@ final class HostNames
         catch (final UnknownHostException ex)
         {
             throw new ConfigException(
-                option + " cannot be bound: host '" + host + "' cannot be resolved");
+                Prospect.LATER, option + " cannot be bound: host '" + host + "' cannot be resolved");
         }
     }
 }

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.synod.annotation.Internal;
 import io.synod.protocol.ConfigException;
+import io.synod.protocol.ConfigException.Prospect;
 import io.synod.protocol.MemberSet;
 
 import static java.util.Comparator.comparing;
@@ -59,7 +60,8 @@ public final class OwnHost
                 problems.add("'" + target + "' cannot be reached from here, " + ex.getMessage());
             }
         }
-        throw new ConfigException("members: " + problems + ": set --response-host to an address of this machine");
+        throw new ConfigException(
+            Prospect.LATER, "members: " + problems + ": set --response-host to an address of this machine");
     }
 
     /**
@@ -129,11 +131,13 @@ public final class OwnHost
             return null;
         }
         String unknown = null;
+        boolean hasLocalPeer = false;
         for (final MemberAddress member : members.stream().filter(other -> !other.host().equals(host)).toList())
         {
             try
             {
                 final String address = names.lookUp(member.host());
+                hasLocalPeer |= Endpoint.isLoopback(address);
                 final String found = Endpoint.isLoopback(address) ? null : localAddressTo(address, member.port());
                 if (found != null)
                 {
@@ -145,11 +149,13 @@ public final class OwnHost
                 unknown = member.host();
             }
         }
-        if (unknown != null)
+        // A peer at a loopback address shows that the whole cluster runs on this machine.
+        if (unknown != null && !hasLocalPeer)
         {
-            throw new ConfigException(option + " means " + names.addressOf(host, option) + " on this machine, which " +
-                "other machines cannot reach, and the address of '" + unknown + "' is not known: remove '" + host +
-                "' from the 127.0.1.1 line in /etc/hosts, or use an IP address instead of the name");
+            throw new ConfigException(Prospect.LATER, option + " means " + names.addressOf(host, option) +
+                " on this machine, which other machines cannot reach, and the address of '" + unknown + "' is not " +
+                "known: remove '" + host + "' from the 127.0.1.1 line in /etc/hosts, or use an IP address instead of " +
+                "the name");
         }
         return null;
     }

@@ -2,6 +2,7 @@
 package io.synod.transport.aeron;
 
 import java.nio.file.Path;
+import java.util.Objects;
 
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.LogBufferDescriptor;
@@ -50,8 +51,9 @@ import io.synod.transport.driver.SealedSockets;
  *                             socket buffer, so that two senders cannot overrun it. If the round-trip time exceeds 5
  *                             ms, the window is scaled up in proportion, to at most half a term. Ignored with {@link
  *                             DriverMode#EXTERNAL}.
- * @param keys the key file that encrypts and authenticates every datagram. If empty, any host that can reach a member
- *     has full access. Not supported with {@link DriverMode#EXTERNAL}.
+ * @param keys                 the key file that encrypts and authenticates every datagram; empty for none. Not
+ *                             supported with {@link DriverMode#EXTERNAL}.
+ * @param secret               the cluster's secret, in place of a key file; empty for none. It is never printed.
  */
 public record TransportConfig(
     DriverMode driverMode,
@@ -64,7 +66,8 @@ public record TransportConfig(
     int loopbackMtuLength,
     int socketBufferLength,
     int receiverWindowLength,
-    String keys)
+    String keys,
+    String secret)
 {
     /** Length of the longest datagram that Aeron sends. */
     public static final int MAX_MTU_LENGTH = EmbeddedDriver.MAX_DATAGRAM_LENGTH;
@@ -77,6 +80,9 @@ public record TransportConfig(
     /** The system property that names the key file, if the configuration names none. */
     public static final String KEYS_PROPERTY = "synod.keys";
 
+    /** The environment variable with the secret, if the configuration has neither a secret nor a key file. */
+    public static final String SECRET_VARIABLE = "SYNOD_SECRET";
+
     private static final int MAX_BUFFER_LENGTH = 1 << 30;
 
     public TransportConfig
@@ -86,10 +92,14 @@ public record TransportConfig(
             throw new ConfigException(
                 "transport.driverDirectory is not set, must be the running driver's directory if driverMode=EXTERNAL");
         }
-        if (driverMode == DriverMode.EXTERNAL && !keys.isEmpty())
+        if (!keys.isEmpty() && !secret.isEmpty())
         {
-            throw new ConfigException("transport.keys=" + keys + " is not possible with driverMode=EXTERNAL, where " +
-                "another process owns the sockets: remove one of the two options");
+            throw new ConfigException("keys=" + keys + " and secret are both set: remove one of the two options");
+        }
+        if (driverMode == DriverMode.EXTERNAL && !(keys.isEmpty() && secret.isEmpty()))
+        {
+            throw new ConfigException((keys.isEmpty() ? "a secret" : "transport.keys=" + keys) + " is not possible " +
+                "with driverMode=EXTERNAL, where another process owns the sockets: remove one of the two options");
         }
         checkTerm("peerTermLength", peerTermLength);
         checkTerm("requestTermLength", requestTermLength);
@@ -104,7 +114,25 @@ public record TransportConfig(
         atMost("loopbackMtuLength", loopbackMtuLength, "receiverWindowLength", receiverWindowLength);
     }
 
-    /** Creates a configuration without a key file. */
+    /** Creates a configuration without a secret. */
+    public TransportConfig(
+        final DriverMode driverMode,
+        final String driverDirectory,
+        final int peerTermLength,
+        final int requestTermLength,
+        final int answersTermLength,
+        final int commandsTermLength,
+        final int mtuLength,
+        final int loopbackMtuLength,
+        final int socketBufferLength,
+        final int receiverWindowLength,
+        final String keys)
+    {
+        this(driverMode, driverDirectory, peerTermLength, requestTermLength, answersTermLength, commandsTermLength,
+            mtuLength, loopbackMtuLength, socketBufferLength, receiverWindowLength, keys, "");
+    }
+
+    /** Creates a configuration without credentials. */
     public TransportConfig(
         final DriverMode driverMode,
         final String driverDirectory,
@@ -118,7 +146,7 @@ public record TransportConfig(
         final int receiverWindowLength)
     {
         this(driverMode, driverDirectory, peerTermLength, requestTermLength, answersTermLength, commandsTermLength,
-            mtuLength, loopbackMtuLength, socketBufferLength, receiverWindowLength, "");
+            mtuLength, loopbackMtuLength, socketBufferLength, receiverWindowLength, "", "");
     }
 
     private static void checkTerm(final String option, final int length)
@@ -170,13 +198,22 @@ public record TransportConfig(
 
     /**
      * Returns the default configuration. The media driver runs in the caller's duty cycle, and the key file is taken
-     * from the system property {@value #KEYS_PROPERTY}, if it is set.
+     * from the system property {@value #KEYS_PROPERTY}, if it is set. Otherwise the secret is taken from the
+     * environment variable {@value #SECRET_VARIABLE}.
      */
     public static TransportConfig defaults()
     {
+        final String file = System.getProperty(KEYS_PROPERTY, "");
         return new TransportConfig(
             DriverMode.INVOKER, "", 16 << 20, 16 << 20, 256 << 10, 1 << 20, 1408,
-            DEFAULT_LOOPBACK_MTU_LENGTH, 2 << 20, 512 << 10, System.getProperty(KEYS_PROPERTY, ""));
+            DEFAULT_LOOPBACK_MTU_LENGTH, 2 << 20, 512 << 10, file,
+            file.isEmpty() ? Objects.requireNonNullElse(System.getenv(SECRET_VARIABLE), "") : "");
+    }
+
+    /** Whether there is a key file or a secret. */
+    public boolean hasCredentials()
+    {
+        return !keys.isEmpty() || !secret.isEmpty();
     }
 
     /**
@@ -193,21 +230,21 @@ public record TransportConfig(
     {
         return new TransportConfig(newDriverMode, driverDirectory, peerTermLength, requestTermLength,
             answersTermLength, commandsTermLength, mtuLength, loopbackMtuLength, socketBufferLength,
-            receiverWindowLength, keys);
+            receiverWindowLength, keys, secret);
     }
 
     public TransportConfig withDriverDirectory(final String newDriverDirectory)
     {
         return new TransportConfig(driverMode, newDriverDirectory, peerTermLength, requestTermLength,
             answersTermLength, commandsTermLength, mtuLength, loopbackMtuLength, socketBufferLength,
-            receiverWindowLength, keys);
+            receiverWindowLength, keys, secret);
     }
 
     /**
      * Returns a copy that uses an external media driver.
      *
      * @param directory the running driver's directory.
-     * @throws ConfigException if a key file is set, because an external driver would not use it.
+     * @throws ConfigException if there are credentials, because an external driver would not use them.
      */
     public TransportConfig withExternalDriver(final String directory)
     {
@@ -216,19 +253,19 @@ public record TransportConfig(
 
     /**
      * Returns a copy for additional clients of a media driver that was launched with this configuration. The copy has
-     * no key file, because that driver does the encryption.
+     * no credentials, because that driver does the encryption.
      */
     public TransportConfig withSharedDriver(final String directory)
     {
         return new TransportConfig(DriverMode.EXTERNAL, directory, peerTermLength, requestTermLength,
             answersTermLength, commandsTermLength, plainLength(mtuLength), plainLength(loopbackMtuLength),
-            socketBufferLength, receiverWindowLength, "");
+            socketBufferLength, receiverWindowLength, "", "");
     }
 
-    /** Returns how much of a datagram is left for Aeron after the encryption overhead, if there is a key file. */
+    /** Returns how much of a datagram is left for Aeron after the encryption overhead, if there are credentials. */
     int plainLength(final int datagramLength)
     {
-        return keys.isEmpty() ? datagramLength : Math.max(MIN_MTU_LENGTH,
+        return !hasCredentials() ? datagramLength : Math.max(MIN_MTU_LENGTH,
             datagramLength - SealedSockets.RESERVED_LENGTH);
     }
 
@@ -236,60 +273,60 @@ public record TransportConfig(
     {
         return new TransportConfig(driverMode, driverDirectory, newPeerTermLength, requestTermLength,
             answersTermLength, commandsTermLength, mtuLength, loopbackMtuLength, socketBufferLength,
-            receiverWindowLength, keys);
+            receiverWindowLength, keys, secret);
     }
 
     public TransportConfig withRequestTermLength(final int newRequestTermLength)
     {
         return new TransportConfig(driverMode, driverDirectory, peerTermLength, newRequestTermLength,
             answersTermLength, commandsTermLength, mtuLength, loopbackMtuLength, socketBufferLength,
-            receiverWindowLength, keys);
+            receiverWindowLength, keys, secret);
     }
 
     public TransportConfig withAnswersTermLength(final int newAnswersTermLength)
     {
         return new TransportConfig(driverMode, driverDirectory, peerTermLength, requestTermLength,
             newAnswersTermLength, commandsTermLength, mtuLength, loopbackMtuLength, socketBufferLength,
-            receiverWindowLength, keys);
+            receiverWindowLength, keys, secret);
     }
 
     public TransportConfig withCommandsTermLength(final int newCommandsTermLength)
     {
         return new TransportConfig(driverMode, driverDirectory, peerTermLength, requestTermLength,
             answersTermLength, newCommandsTermLength, mtuLength, loopbackMtuLength, socketBufferLength,
-            receiverWindowLength, keys);
+            receiverWindowLength, keys, secret);
     }
 
     public TransportConfig withMtuLength(final int newMtuLength)
     {
         return new TransportConfig(driverMode, driverDirectory, peerTermLength, requestTermLength,
             answersTermLength, commandsTermLength, newMtuLength, loopbackMtuLength, socketBufferLength,
-            receiverWindowLength, keys);
+            receiverWindowLength, keys, secret);
     }
 
     public TransportConfig withLoopbackMtuLength(final int newLoopbackMtuLength)
     {
         return new TransportConfig(driverMode, driverDirectory, peerTermLength, requestTermLength,
             answersTermLength, commandsTermLength, mtuLength, newLoopbackMtuLength, socketBufferLength,
-            receiverWindowLength, keys);
+            receiverWindowLength, keys, secret);
     }
 
     public TransportConfig withSocketBufferLength(final int newSocketBufferLength)
     {
         return new TransportConfig(driverMode, driverDirectory, peerTermLength, requestTermLength,
             answersTermLength, commandsTermLength, mtuLength, loopbackMtuLength, newSocketBufferLength,
-            receiverWindowLength, keys);
+            receiverWindowLength, keys, secret);
     }
 
     public TransportConfig withReceiverWindowLength(final int newReceiverWindowLength)
     {
         return new TransportConfig(driverMode, driverDirectory, peerTermLength, requestTermLength,
             answersTermLength, commandsTermLength, mtuLength, loopbackMtuLength, socketBufferLength,
-            newReceiverWindowLength, keys);
+            newReceiverWindowLength, keys, secret);
     }
 
     /**
-     * Returns a copy that encrypts and authenticates all datagrams.
+     * Returns a copy that encrypts and authenticates all datagrams with a key file, and has no secret.
      *
      * @param file a key file written by {@code synod keys}.
      */
@@ -297,6 +334,35 @@ public record TransportConfig(
     {
         return new TransportConfig(driverMode, driverDirectory, peerTermLength, requestTermLength,
             answersTermLength, commandsTermLength, mtuLength, loopbackMtuLength, socketBufferLength,
-            receiverWindowLength, file);
+            receiverWindowLength, file, "");
+    }
+
+    /**
+     * Returns a copy that encrypts and authenticates all datagrams with a secret, and has no key file.
+     *
+     * @param newSecret at least 32 random characters; the same on all members and clients.
+     */
+    public TransportConfig withSecret(final String newSecret)
+    {
+        return new TransportConfig(driverMode, driverDirectory, peerTermLength, requestTermLength,
+            answersTermLength, commandsTermLength, mtuLength, loopbackMtuLength, socketBufferLength,
+            receiverWindowLength, "", newSecret);
+    }
+
+    /** Returns a copy with the key file or the secret of another configuration. */
+    public TransportConfig withCredentialsOf(final TransportConfig other)
+    {
+        return other.secret.isEmpty() ? withKeys(other.keys) : withSecret(other.secret);
+    }
+
+    @Override
+    public String toString()
+    {
+        return "TransportConfig[driverMode=" + driverMode + ", driverDirectory=" + driverDirectory +
+            ", peerTermLength=" + peerTermLength + ", requestTermLength=" + requestTermLength +
+            ", answersTermLength=" + answersTermLength + ", commandsTermLength=" + commandsTermLength +
+            ", mtuLength=" + mtuLength + ", loopbackMtuLength=" + loopbackMtuLength +
+            ", socketBufferLength=" + socketBufferLength + ", receiverWindowLength=" + receiverWindowLength +
+            ", keys=" + keys + ", secret=" + (secret.isEmpty() ? "" : "(hidden)") + "]";
     }
 }

@@ -24,7 +24,6 @@ import io.synod.transport.driver.RunningClock;
 import io.synod.transport.driver.SealedSockets;
 import io.synod.transport.driver.SocketHelpers;
 import io.synod.transport.keys.FailedAuthentications;
-import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Keys;
 import io.synod.transport.keys.UnknownSecrets;
 
@@ -63,6 +62,7 @@ public final class TransportDriver implements AutoCloseable
     private DriverFilesKeeper files;
     /** Null if there are no keys. */
     private KeyWatch keyWatch;
+    private KeyFileState ofSecret;
     /** Null if there are no keys. */
     private AutoCloseable warmUp;
     /** Null if the driver runs on another thread than the caller of {@link #doWork}. */
@@ -133,8 +133,8 @@ public final class TransportDriver implements AutoCloseable
         }
         final ProbeResponder probes = new ProbeResponder();
         final RouteSockets routes = new RouteSockets();
-        final SealedSockets sealed = config.keys().isEmpty() ? null :
-            new SealedSockets(KeyFile.readIfNamed(config.keys()), probes, routes);
+        final SealedSockets sealed = !config.hasCredentials() ? null :
+            new SealedSockets(Credentials.read(config), probes, routes);
         final DriverDirectory directory = DriverDirectory.of(config.driverDirectory());
         final ErrorHandler errors = error -> errorHandler.onError(
             StorageSpaceException.isStorageSpaceError(error) ? new IllegalStateException(NO_SPACE) : error);
@@ -155,7 +155,9 @@ public final class TransportDriver implements AutoCloseable
             final TransportDriver driver =
                 new TransportDriver(directory, mediaDriver, helpers, sleeper, probes, clock, errors);
             driver.files = DriverFilesKeeper.start(directory, errors);
-            driver.keyWatch = sealed == null ? null : new KeyWatch(Path.of(config.keys()), sealed.sessions, errors);
+            driver.keyWatch =
+                config.keys().isEmpty() ? null : new KeyWatch(Path.of(config.keys()), sealed.sessions, errors);
+            driver.ofSecret = config.secret().isEmpty() ? null : new KeyFileState(sealed.sessions.keys(), null);
             driver.warmUp = sealed == null ? null : CipherWarmUp.OF_THIS_JVM.request(errors);
             return driver;
         }
@@ -327,10 +329,10 @@ public final class TransportDriver implements AutoCloseable
         return sealed == null ? null : sealed.sessions.keys();
     }
 
-    /** The result of the last attempt to load the key file; null without a key file. Takes no lock. */
+    /** The keys of the secret, or the last attempt to load the key file; null without either. Takes no lock. */
     public KeyFileState keyFile()
     {
-        return keyWatch == null ? null : keyWatch.state();
+        return keyWatch == null ? ofSecret : keyWatch.state();
     }
 
     /** The hosts that have claimed to be members with a secret that this process does not have. */

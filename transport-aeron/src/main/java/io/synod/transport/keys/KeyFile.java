@@ -24,10 +24,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.synod.protocol.ConfigException;
+import io.synod.support.PrivateFiles;
 import io.synod.system.PortableFiles;
 
 /**
@@ -74,13 +76,12 @@ public final class KeyFile
     {
         try
         {
-            checkPermissions(file);
+            checkPrivate(file, "keys=" + file);
             if (Files.size(file) > MAX_LENGTH)
             {
                 throw invalid(file, "has " + Files.size(file) + " bytes, and is not a key file");
             }
-            // Some editors prepend a byte order mark.
-            return parse(file, new String(Files.readAllBytes(file), StandardCharsets.UTF_8).replace("\uFEFF", ""));
+            return parse(file, textOf(file));
         }
         catch (final NoSuchFileException ex)
         {
@@ -96,19 +97,19 @@ public final class KeyFile
         }
     }
 
-    /** Reads the key file that an option names, or returns null if the option is empty. */
-    public static Keys readIfNamed(final String file)
+    /** Ignores a byte order mark. Bytes that are not UTF-8 are valid only in comments, so they can be replaced. */
+    private static String textOf(final Path file) throws IOException
     {
-        return file.isEmpty() ? null : read(Path.of(file));
+        final String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+        if (text.indexOf('\0') >= 0)
+        {
+            throw invalid(file, "has zero bytes, as text in UTF-16 does: save it as UTF-8");
+        }
+        return text.replace("\uFEFF", "");
     }
 
-    /** Returns the identity and rights in the named key file. Without a key file, a process has all rights. */
-    public static Party partyOf(final String file)
-    {
-        return file.isEmpty() ? Party.MEMBER : read(Path.of(file)).party();
-    }
-
-    private static void checkPermissions(final Path file) throws IOException
+    /** Throws {@link ConfigException} if others can read or change a file with a secret. {@code name} describes it. */
+    public static void checkPrivate(final Path file, final String name) throws IOException
     {
         if (!file.getFileSystem().supportedFileAttributeViews().contains("posix"))
         {
@@ -117,8 +118,8 @@ public final class KeyFile
         final Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
         if (!Collections.disjoint(permissions, UNSAFE_PERMISSIONS))
         {
-            throw invalid(file, "can be read or changed by others (" + PosixFilePermissions.toString(permissions) +
-                "): chmod 600 " + file);
+            throw new ConfigException(name + " can be read or changed by others (" +
+                PosixFilePermissions.toString(permissions) + "): chmod 600 " + file);
         }
     }
 
@@ -150,13 +151,13 @@ public final class KeyFile
             }
             else if (!isClient && words.length == 2 && "withdrawn".equals(words[0]))
             {
-                limits.put(words[1], Limit.WITHDRAWN);
+                limits.put(clientName(file, words), Limit.WITHDRAWN);
             }
             else if (!isClient && words.length == 3 && "restricted".equals(words[0]))
             {
                 final Limit limit = SEE_GRANTS.equals(words[2]) ?
                     Limit.of(grantsOf(file, words[1], lines)) : new Limit(Party.Right.parse(words[2]), null);
-                limits.merge(words[1], limit, (before, now) -> before.isWithdrawn() ? before : now);
+                limits.merge(clientName(file, words), limit, (before, now) -> before.isWithdrawn() ? before : now);
             }
             else if (!isClient && "open".equals(line))
             {
@@ -174,6 +175,21 @@ public final class KeyFile
             throw invalid(file, "is incomplete: copy it again");
         }
         return new Keys(party, secrets, limits, isOpen);
+    }
+
+    /** A line whose name no client can have would revoke nothing. */
+    private static String clientName(final Path file, final String[] words)
+    {
+        try
+        {
+            Party.checkName(words[1]);
+            return words[1];
+        }
+        catch (final ConfigException ex)
+        {
+            throw invalid(file, "has a line '" + words[0] + "' that matches no client: " + ex.getMessage() +
+                ". Write one line for each client");
+        }
     }
 
     private static boolean isOfClient(final Path file, final String firstLine)
@@ -269,6 +285,7 @@ public final class KeyFile
             text.append(CLUSTER).append('\n');
             keys.secrets.values().forEach(secret ->
                 text.append("secret ").append(encoder.encodeToString(secret)).append('\n'));
+            text.append(keys.isOpen() ? "open\n" : "");
         }
         else
         {
@@ -280,8 +297,7 @@ public final class KeyFile
         }
         try
         {
-            create(file);
-            Files.writeString(file, text, StandardOpenOption.WRITE);
+            Files.writeString(PrivateFiles.createFile(file), text, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
         }
         catch (final FileAlreadyExistsException ex)
         {
@@ -299,7 +315,7 @@ public final class KeyFile
         return change(file, lines ->
         {
             final Keys added = Keys.create();
-            final int firstLine = (int)lines.stream().takeWhile(line -> !line.contains(CLUSTER)).count();
+            final int firstLine = (int)lines.stream().takeWhile(line -> !content(line).equals(CLUSTER)).count();
             lines.add(1 + firstLine, "secret " + Base64.getUrlEncoder().withoutPadding()
                 .encodeToString(added.secrets.values().iterator().next()));
         });
@@ -310,8 +326,9 @@ public final class KeyFile
     {
         return change(file, lines ->
         {
-            final List<String> secrets = lines.stream().filter(line -> line.strip().startsWith("secret ")).toList();
-            lines.removeAll(secrets.subList(1, secrets.size()));
+            final Predicate<String> isSecret = line -> "secret".equals(wordsOf(content(line)).get(0));
+            final int first = (int)lines.stream().takeWhile(isSecret.negate()).count();
+            lines.subList(first + 1, lines.size()).removeIf(isSecret);
         });
     }
 
@@ -358,14 +375,14 @@ public final class KeyFile
             // Replace the target of a symbolic link, not the link.
             final Path real = file.toRealPath();
             final Path next = real.resolveSibling(real.getFileName() + ".new");
-            final List<String> lines = new ArrayList<>(Files.readAllLines(file));
+            final List<String> lines = new ArrayList<>(textOf(file).lines().toList());
             edit.accept(lines);
-            Files.deleteIfExists(next);
-            create(next);
+            PrivateFiles.recreateFile(next);
             Files.write(next, lines, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
             keepReaders(file, next);
             final Keys changed = read(next);
             PortableFiles.rename(next, real);
+            PortableFiles.syncDirectory(real.getParent());
             return changed;
         }
         catch (final IOException ex)
@@ -384,18 +401,6 @@ public final class KeyFile
             readers.setOwner(before.owner());
             readers.setGroup(before.group());
             readers.setPermissions(before.permissions());
-        }
-    }
-
-    private static void create(final Path file) throws IOException
-    {
-        if (file.getFileSystem().supportedFileAttributeViews().contains("posix"))
-        {
-            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        }
-        else
-        {
-            Files.createFile(file);
         }
     }
 }

@@ -121,14 +121,17 @@ class OwnHostTest
     {
         assertNull(OwnHost.addressForOthers(NAMES, "own.test",
             MemberAddresses.parse("0=own.test:1,1=own.test:2,2=127.0.0.1:3,3=local.test:4"), "members"));
+        assertNull(OwnHost.addressForOthers(NAMES, "own.test",
+            MemberAddresses.parse("0=own.test:1,1=unknown.test:2,2=local.test:3"), "members"));
     }
 
     @Test
     void saysWhatIsWrongIfNobodyElseIsKnown()
     {
-        final String refusal = assertThrows(ConfigException.class, () -> OwnHost.addressForOthers(
-            NAMES, "own.test", MemberAddresses.parse("0=own.test:1,1=unknown.test:2"), "members: '0=own.test:1'"))
-            .getMessage();
+        final ConfigException error = assertThrows(ConfigException.class, () -> OwnHost.addressForOthers(
+            NAMES, "own.test", MemberAddresses.parse("0=own.test:1,1=unknown.test:2"), "members: '0=own.test:1'"));
+        final String refusal = error.getMessage();
+        assertEquals(ConfigException.Prospect.LATER, error.prospect());
         assertTrue(refusal.startsWith("members: '0=own.test:1' means 127.0.1.1 on this machine"), refusal);
         assertTrue(refusal.endsWith("remove 'own.test' from the 127.0.1.1 line in /etc/hosts, or use an IP address " +
             "instead of the name"), refusal);

@@ -1,15 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.keys;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.synod.protocol.ConfigException;
 import io.synod.transport.keys.Party.Right;
@@ -39,6 +45,52 @@ final class KeyFileTest
     private String refusal(final Path file)
     {
         return assertThrows(ConfigException.class, () -> KeyFile.read(file)).getMessage();
+    }
+
+    private Path clusterFile()
+    {
+        KeyFile.write(file("cluster.keys"), cluster);
+        return file("cluster.keys");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "withdrawn billing,reports", "withdrawn 'billing'", "restricted billing,reports read" })
+    void aRevocationThatMatchesNoClientIsRefused(final String line) throws Exception
+    {
+        final Path file = Files.writeString(clusterFile(), line, StandardOpenOption.APPEND);
+
+        assertTrue(refusal(file).contains("matches no client"), refusal(file));
+    }
+
+    @Test
+    void retireKeepsOnlyTheFirstSecretHoweverTheLinesAreTyped() throws Exception
+    {
+        final Path file = clusterFile();
+        final int newest = KeyFile.renew(file).secretId(0);
+        final List<String> lines = Files.readAllLines(file);
+        Files.write(file, List.of(lines.get(0), lines.get(1), lines.get(2).replace(' ', '\t'), lines.get(1)));
+
+        final Keys retired = KeyFile.retire(file);
+
+        assertEquals(Set.of(newest), retired.secrets.keySet());
+    }
+
+    @Test
+    void aFileWithALatin1CommentCanBeRenewed() throws Exception
+    {
+        final Path file = clusterFile();
+        Files.writeString(file, "# synod-keys 1 f\u00fcr alle\n" + Files.readString(file), StandardCharsets.ISO_8859_1);
+
+        assertEquals(2, KeyFile.renew(file).secrets.size());
+    }
+
+    @Test
+    void aFileInUtf16IsRefusedWithItsCause() throws Exception
+    {
+        final Path file = clusterFile();
+        Files.writeString(file, Files.readString(file), StandardCharsets.UTF_16);
+
+        assertTrue(refusal(file).contains("save it as UTF-8"), refusal(file));
     }
 
     @Test

@@ -26,7 +26,7 @@ import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.Mistakes;
 import io.synod.tools.cli.StopSignal;
 import io.synod.tools.cli.ToolCommand;
-import io.synod.transport.keys.KeyFile;
+import io.synod.transport.aeron.Credentials;
 import io.synod.transport.keys.Party;
 import io.synod.tree.TreeMachine;
 import io.synod.zookeeper.snapshot.ImportOmissions;
@@ -75,7 +75,7 @@ final class ImportCommand extends ToolCommand implements Callable<Integer>
     public Integer call() throws InterruptedException
     {
         final ClientConfig config = cluster.toConfig();
-        final Party party = KeyFile.partyOf(config.transport().keys());
+        final Party party = Credentials.party(config.transport());
         party.require(Party.Right.APPEND);
         party.require(Party.Right.ADMINISTER);
         final ZooKeeperData data;
