@@ -34,7 +34,7 @@ data:
     dataDirectory=/var/lib/synod/data
     # A new pod's DNS name takes a few seconds to appear, so a member does not resolve its own name.
     listen=0.0.0.0
-    # Serves the probes, the metrics and the status page. Names on the status page need a token.
+    # Serves the probes, the metrics and the status page. The page needs a token from 'synod keys page-token'.
     http=0.0.0.0:9190
     # A member that has lost its volume rejoins automatically.
     autoReplace=true

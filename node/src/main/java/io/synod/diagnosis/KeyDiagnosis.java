@@ -9,7 +9,7 @@ import java.util.StringJoiner;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.keys.Keys;
 
-/** Compares the key files of the members. */
+/** Compares the credentials of the members. */
 record KeyDiagnosis(List<? extends MemberAnswer> answers)
 {
     private static final String COPY = "copy the current key file to every member; 'synod keys show FILE' prints " +
@@ -37,6 +37,21 @@ record KeyDiagnosis(List<? extends MemberAnswer> answers)
                 "a withdrawn or restricted client keeps its access through a member with an outdated file, and " +
                     "retiring a secret can cut that member off",
                 COPY));
+        }
+        checkOpenness(symptoms);
+    }
+
+    /** Since release 2.0.0, a member serves the network without credentials only if its options say so. */
+    private void checkOpenness(final List<Symptom> symptoms)
+    {
+        final List<? extends MemberAnswer> open = answers.stream()
+            .filter(answer -> answer.status() != null && !hasKeys(answer) && !answer.address().isLoopback()).toList();
+        if (!open.isEmpty() && open.stream().allMatch(answer -> answer.status().release.matches("[01]\\..*")))
+        {
+            symptoms.add(new Symptom(
+                "the cluster serves the network without credentials, and no member has open=true",
+                "anyone who can reach a member can read and change all logs, and remove members",
+                "follow 'Secure a running cluster' in docs/operating/security.md, or upgrade with open=true"));
         }
     }
 

@@ -31,6 +31,7 @@ import io.synod.transport.client.NamedLogsStatus;
  */
 public final class MemberPages implements AutoCloseable
 {
+    private static final int UNAUTHORIZED = 401;
     private static final int FORBIDDEN = 403;
     private static final int UNAVAILABLE = 503;
     /** A replica thread that is stalled for longer than this has missed heartbeats. */
@@ -69,18 +70,15 @@ public final class MemberPages implements AutoCloseable
         final Stream<String> hosts,
         final LogLevel logLevel)
     {
-        final InetSocketAddress socket = Addresses.parse("http", address, "127.0.0.1:9190");
+        final InetSocketAddress socket = socketOf(address);
         try
         {
             final MemberPages pages = new MemberPages(
                 memberId, clusterName, socket, new PageAccess(Stream.concat(hosts, Stream.of(address)).toList()));
-            final boolean isLocal = socket.getAddress().isLoopbackAddress();
-            final Level level = isLocal ? Level.INFO : Level.WARNING;
-            if (logLevel.includes(level))
+            if (logLevel.includes(Level.INFO))
             {
-                System.getLogger("io.synod").log(level, "member " + memberId +
-                    ": serves the status page at http://" + socket.getHostString() + ':' + pages.port() + '/' +
-                    (isLocal ? "" : ", without a login"));
+                System.getLogger("io.synod").log(Level.INFO, "member " + memberId +
+                    ": serves the status page at http://" + socket.getHostString() + ':' + pages.port() + '/');
             }
             return pages;
         }
@@ -89,6 +87,17 @@ public final class MemberPages implements AutoCloseable
             throw new ConfigException(Prospect.LATER, "http=" + address + " cannot be used: " + ex.getMessage() +
                 ". Choose a free port on one of this machine's addresses, or stop the process that listens there");
         }
+    }
+
+    /** Whether only this machine can reach an address for {@link #open}. */
+    public static boolean isLocal(final String address)
+    {
+        return socketOf(address).getAddress().isLoopbackAddress();
+    }
+
+    private static InetSocketAddress socketOf(final String address)
+    {
+        return Addresses.parse("http", address, "127.0.0.1:9190");
     }
 
     /** Starts serving the data of a running member. The supplier returns the latest cluster view without blocking. */
@@ -188,11 +197,22 @@ public final class MemberPages implements AutoCloseable
     {
         final NodeProcess running = process;
         // While the member starts, nothing is hidden, because nothing is known yet.
-        final ClusterState state = running == null ?
-            new ClusterState(memberId, clusterName, PageAccess.Names.SHOWN).add(List.of(), List::of) :
-            new ClusterState(memberId, clusterName, namesFor(exchange, running))
-                .add(running.leaderChanges(), running::stateTables).add(cluster.get());
-        PageServer.send(exchange, PageServer.OK, "application/json", state.toString());
+        final PageAccess.Names names = running == null ? PageAccess.Names.SHOWN : namesFor(exchange, running);
+        final boolean lacksToken = names == PageAccess.Names.NEEDS_TOKEN || names == PageAccess.Names.BAD_TOKEN;
+        final ClusterState state = new ClusterState(memberId, clusterName, names);
+        if (running == null || lacksToken)
+        {
+            state.add(List.of(), List::of);
+        }
+        else
+        {
+            state.add(running.leaderChanges(), running::stateTables).add(cluster.get());
+        }
+        if (lacksToken)
+        {
+            exchange.getResponseHeaders().set("WWW-Authenticate", "Bearer");
+        }
+        PageServer.send(exchange, lacksToken ? UNAUTHORIZED : PageServer.OK, "application/json", state.toString());
     }
 
     private static void sendHealth(final HttpExchange exchange, final String problem) throws IOException

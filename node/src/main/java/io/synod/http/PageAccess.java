@@ -36,9 +36,9 @@ final class PageAccess
     }
 
     /**
-     * Decides whether a request may see names. With a key file, names need a {@link PageToken}. Without one ({@code
-     * keys} is null), they are shown only to the member's own machine, whose users can read the whole log anyway. A
-     * request forwarded by a proxy on that machine does not count as local.
+     * Decides whether a request may see names. With credentials, the whole status needs a {@link PageToken}. Without
+     * them ({@code keys} is null), names are shown only to the member's own machine, whose users can read the whole
+     * log anyway. A request forwarded by a proxy on that machine does not count as local.
      */
     static Names names(final Headers request, final InetAddress from, final Keys keys)
     {

@@ -3,8 +3,6 @@ package io.synod.node;
 
 import java.io.IOException;
 import java.lang.System.Logger.Level;
-import java.nio.file.FileStore;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +11,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 import io.synod.member.config.LogLevel;
+import io.synod.process.MountTable;
+import io.synod.process.NetworkCheck;
 import io.synod.system.OperatingSystem;
 
 /** Finds the volumes of a data directory whose file system is neither ext4 nor XFS. It reports each volume once. */
@@ -20,11 +20,8 @@ final class FileSystemCheck
 {
     static final FileSystemCheck OF_PROCESS = new FileSystemCheck(OperatingSystem.CURRENT);
 
-    /** The data directory itself, and those in it that may be separate volumes. */
-    private static final List<String> DIRECTORIES = List.of("", "journal", "logs");
-
     private final OperatingSystem system;
-    private final Set<FileStore> checked = ConcurrentHashMap.newKeySet();
+    private final Set<String> checked = ConcurrentHashMap.newKeySet();
 
     FileSystemCheck(final OperatingSystem system)
     {
@@ -43,7 +40,7 @@ final class FileSystemCheck
     /** Returns a warning for each unsupported volume that has had none. Other systems than Linux get none. */
     List<String> warnings(final Path dataDirectory)
     {
-        final Stream<String> names = system.hasExt4AndXfs() ? DIRECTORIES.stream() : Stream.empty();
+        final Stream<String> names = system.hasExt4AndXfs() ? NetworkCheck.VOLUMES.stream() : Stream.empty();
         return names.flatMap(name -> warning(dataDirectory.resolve(name)).stream()).toList();
     }
 
@@ -51,14 +48,14 @@ final class FileSystemCheck
     {
         try
         {
-            final FileStore volume = Files.getFileStore(directory);
-            return !checked.add(volume) ? Optional.empty() : riskOf(volume.type()).map(risk ->
+            return MountTable.OF_SYSTEM.mountOf(directory).filter(volume -> checked.add(volume.device()))
+                .flatMap(volume -> riskOf(volume.type()).map(risk ->
                 "unsupported file system: " + directory + " is on " + volume.type() + ", " + risk +
-                ". In production, use ext4 or XFS on a local disk");
+                ". In production, use ext4 or XFS on a local disk"));
         }
         catch (final IOException unknown)
         {
-            // The directory does not exist yet, or the process runs in a chroot without a table of mounts.
+            // Startup has reported any directory that cannot be used.
             return Optional.empty();
         }
     }

@@ -8,12 +8,15 @@ import java.util.concurrent.TimeUnit;
 
 import io.synod.desk.DeskConfig;
 import io.synod.environment.NodeEnvironment;
+import io.synod.http.MemberPages;
 import io.synod.journal.Durability;
 import io.synod.journal.JournalConfig;
 import io.synod.member.config.MemberConfig;
 import io.synod.member.config.Tuning;
 import io.synod.options.OptionValues;
 import io.synod.process.DiskScan;
+import io.synod.process.MountTable;
+import io.synod.process.NetworkCheck;
 import io.synod.process.ProcessConfig;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.MemberSet;
@@ -283,7 +286,10 @@ public record NodeConfig(
             clusterName,
             idleMode::newStrategy,
             DivergenceFault::new, NamedLogsHosting.isOn(setup),
-            new DiskScan.Config(setup.get(NodeOptions.SCAN_RATE), setup.get(NodeOptions.SCAN_INTERVAL)));
+            new DiskScan.Config(setup.get(NodeOptions.SCAN_RATE), setup.get(NodeOptions.SCAN_INTERVAL)),
+            new NetworkCheck(setup.isOpen(), setup.get(NodeOptions.VOLATILE_STORAGE),
+                setup.http().isEmpty() || MemberPages.isLocal(setup.http()) ? "" : setup.http(),
+                MountTable.OF_SYSTEM));
     }
 
     private static ReplicaConfig toReplicaConfig(

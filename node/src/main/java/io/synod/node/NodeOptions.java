@@ -101,6 +101,9 @@ final class NodeOptions
         "`flushed` acknowledges a command after fsync, so it survives a power failure. `written` does not wait for " +
         "fsync: commands survive killed processes, but a member that loses power must be replaced.")
         .byDefault(Durability.FLUSHED));
+    static final Option<Boolean> VOLATILE_STORAGE = member(Option.of("volatileStorage", BOOLEAN,
+        "Lets a member that serves the network keep its data on tmpfs or in a container's own layer, which lose it.")
+        .byDefault(false));
     static final Option<Integer> SEGMENT_LENGTH = config(NodeConfig::segmentLength, Option.of("segmentLength", SIZE,
         "Size of a journal file. A data directory keeps the value that it was created with.")
         .byDefault(JournalConfig.DEFAULT_SEGMENT_LENGTH).powerOfTwo("4k", "1g")

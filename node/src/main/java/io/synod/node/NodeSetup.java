@@ -208,7 +208,7 @@ public final class NodeSetup
 
     /**
      * Sets the HTTP address of the status page, {@code /metrics} for Prometheus, {@code /livez} and {@code /readyz}.
-     * Anyone who can reach that address sees the state of the cluster.
+     * With credentials, the status page needs a token; the metrics and probes do not.
      *
      * @param address as in {@code 127.0.0.1:9190}; empty, the default, to serve no HTTP.
      * @return a copy.

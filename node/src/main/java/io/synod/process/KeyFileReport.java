@@ -10,17 +10,23 @@ import io.synod.transport.aeron.KeyFileState;
 import io.synod.transport.client.AlarmKind;
 import io.synod.transport.keys.Keys;
 
-/** Publishes the state of the key file as a metric and an alarm, and logs each reload. */
+/** Publishes the state of the key file as a metric and alarms, and logs each reload. */
 final class KeyFileReport implements Runnable
 {
     private final Supplier<KeyFileState> states;
+    private final boolean servesNetwork;
     private final MemberMetrics metrics;
     private final Consumer<String> log;
     private KeyFileState reported;
 
-    KeyFileReport(final Supplier<KeyFileState> states, final MemberMetrics metrics, final Consumer<String> log)
+    KeyFileReport(
+        final Supplier<KeyFileState> states,
+        final boolean servesNetwork,
+        final MemberMetrics metrics,
+        final Consumer<String> log)
     {
         this.states = states;
+        this.servesNetwork = servesNetwork;
         this.metrics = metrics;
         this.log = log;
     }
@@ -42,6 +48,8 @@ final class KeyFileReport implements Runnable
             metrics.set(Metric.KEYS_FINGERPRINT, fingerprint);
         }
         metrics.alarms().set(AlarmKind.KEY_FILE, state.problem());
+        metrics.alarms().set(AlarmKind.OPEN,
+            servesNetwork && state.keys().isOpen() ? "its key file or secret has the entry 'open'" : null);
         reported = state;
     }
 }

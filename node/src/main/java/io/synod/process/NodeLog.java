@@ -108,12 +108,10 @@ final class NodeLog
     }
 
     /** Warns that anyone who can reach the member has full access. */
-    void onOpen(final String endpoint, final boolean hasKeys)
+    void onOpen(final String endpoint)
     {
         write(Level.WARNING, "is open to anyone who can reach " + endpoint + ": they can read the log, append, and " +
-            "remove members. " + (hasKeys ? "Remove the line 'open' from the key file once all members and clients " +
-            "have credentials" :
-            "Use --keys to prevent this; see SECURITY.md"));
+            "remove members. Replace open=true with credentials to prevent this; see SECURITY.md");
     }
 
     /** Returns the latest leader changes, newest first. Any thread may call this. */

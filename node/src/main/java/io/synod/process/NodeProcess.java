@@ -114,6 +114,7 @@ public final class NodeProcess implements AutoCloseable
 
     private NodeProcess(
         final ProcessConfig config,
+        final boolean servesNetwork,
         final NodeStorage storage,
         final AeronTransport transport,
         final MetricsFile metricsFile,
@@ -147,7 +148,7 @@ public final class NodeProcess implements AutoCloseable
         final NodeStreams streams = member.wiring().streams();
         stalls = new StallWatch(cycle, member.metrics(), driver.probes(), System.nanoTime());
         scan = new DiskScan(config.scan(), memberId, member, manager, errorLog::record);
-        observer = newObserver();
+        observer = newObserver(servesNetwork);
         observer.onTick(core::tick);
         observer.onTick(() -> member.metrics().alarms()
             .set(AlarmKind.OLD_READER, streams.clients.oldReaders.recentRefusal(System.nanoTime())));
@@ -156,7 +157,7 @@ public final class NodeProcess implements AutoCloseable
         if (driver.keyFile() != null)
         {
             final KeyFileReport keyFile =
-                new KeyFileReport(driver::keyFile, member.metrics(), event -> log.write(Level.INFO, event));
+                new KeyFileReport(driver::keyFile, servesNetwork, metrics, event -> log.write(Level.INFO, event));
             keyFile.run();
             observer.onTick(keyFile);
             observer.onTick(() ->
@@ -208,7 +209,7 @@ public final class NodeProcess implements AutoCloseable
             idle;
     }
 
-    private NodeObserver newObserver()
+    private NodeObserver newObserver(final boolean servesNetwork)
     {
         final int memberId = config.member().memberId();
         final ErrorHandler errors = new ClientErrorLimit(errorLog::record);
@@ -221,10 +222,9 @@ public final class NodeProcess implements AutoCloseable
             "commands are " + config.member().journal().durability().name().toLowerCase(Locale.ROOT) +
             " before they are acknowledged", System.nanoTime());
         final ListenAddress own = config.member().listen();
-        if ((driver.keys() == null || driver.keys().isOpen()) && !own.isLoopback())
+        if (driver.keys() == null && servesNetwork)
         {
-            log.onOpen(
-                own.advertised().isLoopback() ? own.endpoint() : own.advertised().endpoint(), driver.keys() != null);
+            log.onOpen(own.advertised().isLoopback() ? own.endpoint() : own.advertised().endpoint());
         }
         return new NodeObserver(memberId, member.metrics(), this::endingFault, errors, log, stalls,
             new LinkWatch(memberId, config.member().members(), driver, member.metrics(),
@@ -273,12 +273,14 @@ public final class NodeProcess implements AutoCloseable
         HeapCheck.check(memberConfig.replica().limits(), Runtime.getRuntime().maxMemory());
         PendingMounts.OF_SYSTEM.check(memberConfig.directory(), memberConfig.start());
         StartChecks.checkRights(memberConfig.directory());
+        SecuredMark.check(memberConfig);
         if (!Files.exists(memberConfig.directory()))
         {
             // Check the address before creating the directory, so that a failed startup leaves nothing behind. The
             // operator may want to restore a backup to this path.
             StartChecks.checkAddress(memberConfig);
         }
+        final boolean servesNetwork = config.network().check(memberConfig);
         StartChecks.makeDirectory(memberConfig.directory());
         MappedJournal journal = null;
         TransportDriver driver = null;
@@ -292,11 +294,12 @@ public final class NodeProcess implements AutoCloseable
             journal = storage.journal();
             TemporaryFiles.offer(journal, memberConfig.directory());
             StartChecks.checkAddress(memberConfig);
+            SecuredMark.record(memberConfig);
             file = MetricsFile.create(memberConfig.directory(), memberConfig.memberId());
             final DistinctErrorLog errorLog = new DistinctErrorLog(file.errors(), SystemEpochClock.INSTANCE);
             driver = TransportDriver.launch(memberConfig.transport(), new ClientErrorLimit(errorLog::record));
             transport = AeronTransport.open(memberConfig, driver);
-            process = new NodeProcess(config, storage, transport, file, errorLog, machine, spare);
+            process = new NodeProcess(config, servesNetwork, storage, transport, file, errorLog, machine, spare);
             process.startThreads();
             isStarted = true;
             return process;

@@ -2,19 +2,19 @@
 package io.synod.process;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 import io.synod.member.config.StartRules;
 import io.synod.member.peers.DataVolume;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.ConfigException.Prospect;
+
+import static io.synod.process.MountTable.linesOf;
+import static io.synod.process.MountTable.withoutLinks;
 
 /**
  * Keeps {@code autoReplace} from taking a volume that is not mounted yet for a lost one. The replacement would make the
@@ -24,29 +24,28 @@ import io.synod.protocol.ConfigException.Prospect;
  * @param units  a directory of systemd units, which may define others.
  * @param mounts lists the volumes that are mounted.
  */
-record PendingMounts(Path fstab, Path units, Path mounts)
+record PendingMounts(Path fstab, Path units, MountTable mounts)
 {
     static final PendingMounts OF_SYSTEM =
-        new PendingMounts(Path.of("/etc/fstab"), Path.of("/etc/systemd/system"), Path.of("/proc/self/mounts"));
+        new PendingMounts(Path.of("/etc/fstab"), Path.of("/etc/systemd/system"), MountTable.OF_SYSTEM);
 
     private static final String WHERE = "Where=";
 
     /** Throws if a member without a journal may replace itself, and its directory's volume is not mounted. */
     void check(final Path directory, final StartRules start)
     {
-        if (!start.autoReplace() || Files.exists(directory.resolve("journal")) || !Files.isReadable(mounts))
+        if (!start.autoReplace() || Files.exists(directory.resolve("journal")) || !Files.isReadable(mounts.mountInfo()))
         {
             return;
         }
         try
         {
             final Path real = withoutLinks(directory.toAbsolutePath());
-            final List<Path> mounted = pointsIn(mounts);
             for (final Path declared : declaredPoints())
             {
                 // Do not touch other mount points: an unreachable network volume would block.
                 final boolean isOwn = real.startsWith(declared) || directory.toAbsolutePath().startsWith(declared);
-                if (isOwn && declared.getNameCount() > 0 && !mounted.contains(withoutLinks(declared)))
+                if (isOwn && declared.getNameCount() > 0 && !isMounted(withoutLinks(declared)))
                 {
                     throw new ConfigException(Prospect.LATER, "dataDirectory=" + directory + " is empty, but its " +
                         "volume " + declared + " is not mounted, so autoReplace could discard an intact member: " +
@@ -61,14 +60,20 @@ record PendingMounts(Path fstab, Path units, Path mounts)
         }
     }
 
+    private boolean isMounted(final Path point) throws IOException
+    {
+        return mounts.mountOf(point).filter(mount -> mount.point().equals(point)).isPresent();
+    }
+
     /** Returns the volume of a directory that exists. Peers know of volumes that nothing declares. */
     DataVolume volumeOf(final Path directory, final StartRules start)
     {
         try
         {
             final Path real = directory.toRealPath();
-            return new DataVolume(real, pointsIn(mounts).stream().filter(real::startsWith)
-                .max(Comparator.comparingInt(Path::getNameCount)).orElse(null), start.autoReplace());
+            return mounts.mountOf(real)
+                .map(mount -> new DataVolume(real, mount.point(), mount.root(), start.autoReplace()))
+                .orElse(DataVolume.UNKNOWN);
         }
         catch (final IOException ex)
         {
@@ -98,19 +103,6 @@ record PendingMounts(Path fstab, Path units, Path mounts)
     {
         return linesOf(table).filter(line -> !line.startsWith("#")).map(line -> line.split("\\s+"))
             .filter(fields -> fields.length > 1 && fields[1].startsWith("/"))
-            .map(fields -> Path.of(fields[1].replace("\\040", " "))).toList();
-    }
-
-    /** Masks the characters that are not ASCII, which may form no valid path in the JVM's locale. */
-    private static Stream<String> linesOf(final Path file) throws IOException
-    {
-        return !Files.isReadable(file) ? Stream.empty() : Files.readAllLines(file, StandardCharsets.ISO_8859_1).stream()
-            .map(line -> line.strip().replaceAll("[^\\t -~]", "?"));
-    }
-
-    /** Resolves the symbolic links in the part of an absolute path that exists. */
-    private static Path withoutLinks(final Path path) throws IOException
-    {
-        return Files.exists(path) ? path.toRealPath() : withoutLinks(path.getParent()).resolve(path.getFileName());
+            .map(fields -> MountTable.pathOf(fields[1])).toList();
     }
 }

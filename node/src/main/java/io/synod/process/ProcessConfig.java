@@ -15,6 +15,6 @@ import io.synod.member.config.MemberConfig;
  */
 public record ProcessConfig(
     MemberConfig member, String clusterName, Supplier<IdleStrategy> idleStrategies, DivergenceReports divergences,
-    boolean hasNamedLogs, DiskScan.Config scan)
+    boolean hasNamedLogs, DiskScan.Config scan, NetworkCheck network)
 {
 }

@@ -40,6 +40,19 @@ final class DiagnosisTest
     }
 
     @Test
+    void aClusterThatServesTheNetworkWithoutCredentialsIsHealthyOnlyIfAMemberHadToBeToldSo()
+    {
+        final List<Answer> answers = healthy().stream().map(answer ->
+            new Answer(new MemberAddress(answer.address().memberId(), "192.0.2.1", answer.address().port()),
+            Reach.ANSWERED, answer.status())).toList();
+        answers.forEach(answer -> answer.status().release = "1.1.0");
+        assertTrue(Diagnosis.of(answers, answers, Probes.NONE).get(0).found().contains("without credentials"));
+
+        answers.forEach(answer -> answer.status().release = "2.0.0");
+        assertEquals(List.of(), Diagnosis.of(answers, answers, Probes.NONE));
+    }
+
+    @Test
     void advisesRecoveryOnlyIfTheMembersWithDataCannotBeAMajority()
     {
         final MemberStatus survivor = status(FOLLOWER);

@@ -44,7 +44,7 @@ final class LaptopTest
     {
         final Credentials credentials = new Credentials(directory);
         final String members = "0=" + host + ":" + TestCluster.freePorts(1)[0];
-        node = Steady.of(SynodNode.builder(0, members, directory.resolve("member"))::option)
+        node = Steady.of(SynodNode.builder(0, members, directory.resolve("member"))::option).open()
             .option("durability", "WRITTEN").option("segmentLength", "4m").option("namedLogs", "true")
             .option("sessionTimeout", sessionTimeout).option("keys", credentials.clusterFile.toString()).start();
         Bus.get(node.logs().create(Laptop.LOG, LogOptions.defaults().withReplicas(1)));

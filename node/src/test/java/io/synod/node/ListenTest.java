@@ -90,7 +90,7 @@ final class ListenTest
         public static void main(final String[] args) throws Exception
         {
             try (SynodNode node = SynodNode.builder(0, "0=127.0.0.1:20110", Path.of(args[0], "member"))
-                    .option("segmentLength", "4m").listen("0.0.0.0").start();
+                    .option("segmentLength", "4m").listen("0.0.0.0").open().start();
                 SynodClient client = SynodClient.connect(node.clientConfig()))
             {
                 assertTrue(node.awaitLeader(LONG));

@@ -39,7 +39,9 @@ final class NodeChild
             .withTiming(Timing.ofHeartbeat(Long.parseLong(args[5]) * NANOS_PER_MILLI));
         final List<String> more = List.of(args).subList(6, args.length);
         final Bank bank = more.contains(BANK) ? new Bank() : null;
-        try (SynodNode node = Nodes.start(NodeSetup.of(config).withJoining(more.contains(JOIN)), bank))
+        // Some tests run it in their own network namespaces.
+        final NodeSetup setup = NodeSetup.of(config).with(NodeOptions.OPEN, true).withJoining(more.contains(JOIN));
+        try (SynodNode node = Nodes.start(setup, bank))
         {
             node.onFault(() ->
             {

@@ -89,7 +89,7 @@ final class PageNamesTest
     }
 
     @Test
-    void namesNeedAToken() throws Exception
+    void withCredentialsTheStatusNeedsAToken() throws Exception
     {
         final Path keys = directory.resolve("cluster.keys");
         KeyFile.write(keys, Keys.create());
@@ -105,16 +105,18 @@ final class PageNamesTest
                 "Authorization: Bearer " + PageToken.create(Keys.create(), expiry)))
             {
                 final String state = get(node, "/cluster.json", header);
-                assertTrue(state.contains("\"tables\":[]") && state.contains("\"members\":[{"), state);
-                assertFalse(state.contains("payroll") || state.contains("billing"), state);
+                assertTrue(state.startsWith("HTTP/1.1 401 ") && state.endsWith("\"changes\":[],\"tables\":[]}"), state);
+                assertFalse(state.contains("payroll") || state.contains("billing") || state.contains("members"), state);
             }
+            Stream.of("/", "/metrics", "/livez").forEach(path ->
+                assertTrue(get(node, path, "Host: localhost").startsWith("HTTP/1.1 200 "), path));
         }
     }
 
     @Test
     void anUnknownHostGetsProbesAndMetricsButNoStatusPage()
     {
-        try (SynodNode node = builder().httpHosts("status.example.org").start())
+        try (SynodNode node = builder().option("keys", "").httpHosts("status.example.org").start())
         {
             for (final String path : List.of("/", "/cluster.json"))
             {

@@ -6,6 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -14,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import io.synod.member.config.StartRules;
 import io.synod.protocol.ConfigException;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -32,7 +35,38 @@ final class PendingMountsTest
         root = directory.toRealPath();
         data = Files.createDirectory(root.resolve("my disk")).resolve("data");
         line = "/dev/sdb\t" + root + "/my\\040disk/ ext4 nofail 0 2\n";
-        system = new PendingMounts(root.resolve("fstab"), root, Files.createFile(root.resolve("mounts")));
+        system = new PendingMounts(root.resolve("fstab"), root, new MountTable(root.resolve("mountinfo")));
+        mount();
+    }
+
+    /** Lists these mounts and the root file system. {@code DISK} stands for the data's mount point. */
+    private void mount(final String... lines) throws IOException
+    {
+        Files.writeString(system.mounts().mountInfo(), Stream.of(lines).map(each -> each + " - ext4 /dev/disk rw\n")
+            .collect(Collectors.joining()).replace("DISK", root + "/my\\040disk") +
+            "1 0 8:1 / / rw - xfs /dev/sda rw\n");
+    }
+
+    @Test
+    void aDirectoryThatIsBoundOntoItselfIsNoVolume() throws IOException
+    {
+        Files.writeString(system.fstab(), line);
+        mount("2 1 8:1 DISK DISK rw shared:1");
+        assertRefused(data);
+        assertEquals(root.getRoot(), system.volumeOf(data.getParent(), AUTO_REPLACE).mountPoint());
+
+        mount("2 1 8:16 / DISK rw", "3 2 8:16 / DISK rw");
+        system.check(data, AUTO_REPLACE);
+        assertEquals(data.getParent(), system.volumeOf(data.getParent(), AUTO_REPLACE).mountPoint());
+    }
+
+    @Test
+    void theTopmostMountSuppliesAPath() throws IOException
+    {
+        mount("3 2 8:16 / DISK rw", "2 1 0:40 / DISK rw - autofs systemd-1 rw", "4 2 8:32 / DISK/data rw");
+
+        assertEquals("8:16 ext4",
+            system.mounts().mountOf(data).map(mount -> mount.device() + " " + mount.type()).orElseThrow());
     }
 
     private void assertRefused(final Path directory)
@@ -50,7 +84,7 @@ final class PendingMountsTest
         system.check(data, StartRules.DEFAULT);
         system.check(root.resolve("my disk 2"), AUTO_REPLACE);
 
-        Files.writeString(system.mounts(), line);
+        mount("2 1 8:16 / DISK rw");
         system.check(data, AUTO_REPLACE);
     }
 

@@ -107,7 +107,7 @@ public final class HostsRun
     private static void mount(final SimNode node, final boolean isMounted)
     {
         final Path directory = node.disks.directory;
-        node.volume = new DataVolume(directory, isMounted ? directory : directory.getRoot(), true);
+        node.volume = new DataVolume(directory, isMounted ? directory : directory.getRoot(), directory.getRoot(), true);
     }
 
     private void upgrade()

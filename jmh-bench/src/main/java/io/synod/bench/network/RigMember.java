@@ -40,7 +40,9 @@ public final class RigMember
     public static void main(final String[] args) throws Exception
     {
         final int id = Integer.parseInt(args[0]);
-        final NodeBuilder builder = SynodNode.builder(id, args[1], Path.of(args[2]));
+        // The rig's network is private, and its data is temporary.
+        final NodeBuilder builder =
+            SynodNode.builder(id, args[1], Path.of(args[2])).open().option("volatileStorage", "true");
         final Ballast state = new Ballast(Integer.parseInt(args[3]));
         if (state.megabytes > 0)
         {

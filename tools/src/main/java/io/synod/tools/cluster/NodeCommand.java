@@ -100,8 +100,8 @@ public final class NodeCommand extends ToolCommand implements ServiceCommand
     @Option(
         names = "--http",
         paramLabel = "HOST:PORT",
-        description = "Serves the status page, /metrics, /livez and /readyz, as at 127.0.0.1:9190, to anyone who " +
-            "can reach that address. Default: no HTTP.")
+        description = "Serves the status page, /metrics, /livez and /readyz, as at 127.0.0.1:9190. With " +
+            "credentials, the status page needs a token. Default: no HTTP.")
     private String http;
 
     @Option(

@@ -46,12 +46,6 @@ public record ListenAddress(MemberAddress advertised, String host, int port, boo
         return Endpoint.text(host, port);
     }
 
-    /** Whether the member is certainly reachable only from this machine. */
-    public boolean isLoopback()
-    {
-        return Endpoint.isLoopback(host) && advertised.isLoopback();
-    }
-
     /**
      * Returns the host at which clients in this process receive responses: a local address that members can reach.
      *

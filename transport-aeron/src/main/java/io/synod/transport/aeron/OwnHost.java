@@ -118,6 +118,27 @@ public final class OwnHost
     }
 
     /**
+     * Whether other machines may reach a member at this address. Names are resolved as they are for binding.
+     *
+     * @throws ConfigException if that depends on a name that does not resolve yet.
+     */
+    public static boolean isBeyondLoopback(final ListenAddress own, final MemberAddresses members)
+    {
+        return isBeyondLoopback(HostNames.SYSTEM, own, members);
+    }
+
+    static boolean isBeyondLoopback(final HostNames names, final ListenAddress own, final MemberAddresses members)
+    {
+        if (!Endpoint.isLoopback(names.addressOf(own.host(), own.option())))
+        {
+            return true;
+        }
+        // Another address in members means that something forwards to this one.
+        return own.isApart() ?
+            !own.advertised().isLoopback() : addressForOthers(names, own.host(), members, own.option()) != null;
+    }
+
+    /**
      * If this machine's name, {@code host}, resolves to a loopback address here, returns the address at which remote
      * members reach this machine. Returns null if the name resolves normally, or if all members are on this machine.
      * {@code option} describes the setting that supplied {@code host}, for the error message.

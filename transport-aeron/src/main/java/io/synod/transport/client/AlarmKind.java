@@ -133,7 +133,13 @@ public enum AlarmKind
         "it takes none, so its log is not truncated, and grows until the disk is full; nothing is lost",
         "pass the state machine with stateMachineFactory (in Spring, give its bean the scope prototype), or return " +
         "true from MachineKind.allowsTrial. If there can be no second instance, test the snapshots yourself, and " +
-        "return false from needsTrialRestore");
+        "return false from needsTrialRestore"),
+
+    /** A member that serves the network has credentials, but does not require them. */
+    OPEN(
+        "admits anyone, although it has credentials",
+        "anyone who can reach it can read and change all logs, and remove members",
+        "once all members and clients have credentials, remove 'open' from the key file or secret of every member");
 
     private static final AlarmKind[] ALL = values();
 

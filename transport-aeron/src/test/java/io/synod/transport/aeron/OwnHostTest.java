@@ -13,6 +13,7 @@ import io.synod.protocol.ConfigException;
 import io.synod.testkit.JavaProcess;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -123,6 +124,14 @@ class OwnHostTest
             MemberAddresses.parse("0=own.test:1,1=own.test:2,2=127.0.0.1:3,3=local.test:4"), "members"));
         assertNull(OwnHost.addressForOthers(NAMES, "own.test",
             MemberAddresses.parse("0=own.test:1,1=unknown.test:2,2=local.test:3"), "members"));
+    }
+
+    @Test
+    void aNameCountsAsLoopbackOnlyIfItResolvesToThat()
+    {
+        final MemberAddresses local = MemberAddresses.parse("0=own.test:1,1=local.test:2");
+        assertFalse(OwnHost.isBeyondLoopback(NAMES, ListenAddress.of(local.address(0), ""), local));
+        assertTrue(OwnHost.isBeyondLoopback(NAMES, ListenAddress.of(local.address(0), "other.test"), local));
     }
 
     @Test

@@ -23,7 +23,8 @@ final class SecretTextTest
 
     @ParameterizedTest
     @ValueSource(strings = { "hunter2", "abcabcabcabcabcabcabcabcabcabcabcabc", "${THE_SECRET_OF_THE_ORDERS_CLUSTER}",
-        "$(cat</run/secrets/orders-cluster.txt)", "correct horse battery staple and more", OLD + ",hunter2", OLD + "," })
+        "$(cat</run/secrets/orders-cluster.txt)", "correct horse battery staple and more", OLD + ",hunter2",
+        OLD + "," })
     void aSecretThatCanBeGuessedIsRefusedAndNotQuoted(final String text)
     {
         final String message = assertThrows(ConfigException.class, () -> SecretText.parse(text)).getMessage();
