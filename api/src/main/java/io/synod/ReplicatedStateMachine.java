@@ -11,6 +11,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.LongLongConsumer;
 
 import io.synod.annotation.Internal;
+import io.synod.support.NamedPart;
 
 /**
  * Application state that is replicated through the log. Every member applies every command to its own instance, in log
@@ -173,6 +174,19 @@ public interface ReplicatedStateMachine
     default void versionParts(final ObjLongConsumer<Versioned> parts)
     {
         parts.accept(this instanceof final Versioned versioned ? versioned : null, 0);
+    }
+
+    /**
+     * Returns the named state machines that this one runs or has removed, without those that are nested in them. It has
+     * no side effects, and may precede {@link #onStart}.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag")
+    @Internal
+    default List<NamedPart> namedParts()
+    {
+        return List.of();
     }
 
     /**

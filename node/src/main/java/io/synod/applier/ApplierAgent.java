@@ -94,6 +94,7 @@ public final class ApplierAgent implements Agent
         applier = new Applier(reader, machine, outbox, history, skips, answers, calls,
             timerId -> MachineSnapshots.isStartTimer(store, timerId));
         applier.versions().mayWaitForSnapshot(true);
+        applier.versions().refuseOthersThan(machine.namedParts());
         mailbox.versions(applier.versions().versioned());
         mailbox.snapshots().services(new ServiceStates(machine, applier.versions()));
         mailbox.health().hashes = applier.hashes();

@@ -14,6 +14,7 @@ import io.synod.StateMachineFault;
 import io.synod.failure.Reason;
 import io.synod.protocol.ConfigException;
 import io.synod.support.Causes;
+import io.synod.support.NamedPart;
 
 /**
  * Switches the versions of a state machine, or of each of its parts; see {@code docs/internals/machine-versions.md}.
@@ -23,6 +24,8 @@ public final class MachineVersions
 {
     private final Map<Long, VersionedPart> byKey = new TreeMap<>();
     private final List<VersionedPart> versioned;
+    /** Null if the activations of unknown parts are ignored, as in a replay for a tool. */
+    private List<NamedPart> namedParts;
     private volatile boolean mayWaitForSnapshot;
     private volatile boolean isWaitingForSnapshot;
 
@@ -49,12 +52,17 @@ public final class MachineVersions
      * Activates a version, unless this member lacks the part, or that version or a later one is active already.
      *
      * @param sequence the last command before the activation.
-     * @throws StateMachineFault if the part's code is too old, or throws.
+     * @throws StateMachineFault if the part's code is too old or throws, or as {@link #refuseOthersThan} says.
      */
     public void activate(final long key, final int version, final byte[] schema, final long timeNs, final long sequence)
     {
         final VersionedPart part = byKey.get(key);
-        if (part == null || version <= part.active())
+        if (part == null)
+        {
+            refuseIfLeftOut(new VersionedPart(key, null).name(), sequence);
+            return;
+        }
+        if (version <= part.active())
         {
             return;
         }
@@ -74,6 +82,25 @@ public final class MachineVersions
                 " That version cannot be rolled back: correct its code, keep its number, and restart the member.";
             throw new StateMachineFault(sequence, "this code fails where the log activates version " + version +
                 " of " + part + ", after command " + sequence + "." + remedy + " It threw " + ex, ex);
+        }
+    }
+
+    /**
+     * Makes {@link #activate} throw for a named state machine that is not among these. All members ran it when its
+     * version was activated, and it has had state since then.
+     */
+    public void refuseOthersThan(final List<NamedPart> parts)
+    {
+        namedParts = parts;
+    }
+
+    /** The unnamed state machine has an empty name, and a nested one has a number that is longer than any name. */
+    private void refuseIfLeftOut(final String name, final long sequence)
+    {
+        if (namedParts != null && !name.isEmpty() && name.length() <= Long.BYTES &&
+            namedParts.stream().noneMatch(part -> part.name().equals(name)))
+        {
+            throw new StateMachineFault(sequence, NamedPart.describeMissing(name), null);
         }
     }
 

@@ -70,6 +70,7 @@ public final class MemberHost
     private final Application application;
     private final Member member;
     private final MemberDuty duty;
+    private final MachinesFile machines;
     /** This field and the next are null without a state machine. */
     private final ApplierMailbox mailbox;
     private final MachineReport machineReport;
@@ -90,6 +91,7 @@ public final class MemberHost
         member = new Member(config, journal, metrics, control, wiring, probe, application.machine() != null);
         try
         {
+            machines = new MachinesFile(config, application.machine(), member.snapshots.store, wiring.reports());
             mailbox = member.hasMachine ? newMailbox() : null;
             machineReport = member.hasMachine ?
                 new MachineReport(mailbox.health(), application.trial(), member, wiring.reports()) : null;
@@ -250,13 +252,19 @@ public final class MemberHost
         final MemberMetrics metrics = member.metrics;
         final Agent applier = new ApplierAgent(reader, application.machine(), mailbox,
             member.probe.applicable(member::decidedThrough),
-            sequence -> metrics.set(Metric.APPLIED_SEQUENCE, sequence), divergences, config.memberId(),
+            this::onApplied, divergences, config.memberId(),
             config.desk().maxInFlight(), SkipList.read(config.directory()), member.snapshots.store,
             config.environment());
         mailbox.activateAutomatically(config.activation() == Activation.AUTOMATIC);
         mailbox.versions().forEach(this::checkFits);
         metrics.versions(mailbox.versions(), config.activation() == Activation.AUTOMATIC);
         return applier;
+    }
+
+    private void onApplied(final long sequence)
+    {
+        machines.onApplied(sequence);
+        member.metrics.set(Metric.APPLIED_SEQUENCE, sequence);
     }
 
     private void checkFits(final VersionedPart part)

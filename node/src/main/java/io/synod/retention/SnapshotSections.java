@@ -181,6 +181,26 @@ public final class SnapshotSections
         return LogState.EMPTY;
     }
 
+    /** Whether a readable snapshot has the state of a state machine. */
+    public static boolean anyHasMachine(final SnapshotStore store)
+    {
+        for (final SnapshotInfo info : store.list())
+        {
+            try (SnapshotReader reader = store.open(info))
+            {
+                if (reader.sectionLength(MACHINE) > 0)
+                {
+                    return true;
+                }
+            }
+            catch (final IOException damaged)
+            {
+                // The store now lists this snapshot as damaged. Try the next older one.
+            }
+        }
+        return false;
+    }
+
     /**
      * Opens the oldest intact snapshot that fits a log with these first and last slots; null if there is none. The
      * oldest gives the most choice, because a backup can be restored only to a command after its snapshot. If {@code

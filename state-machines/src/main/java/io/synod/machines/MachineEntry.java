@@ -11,14 +11,14 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.StateLimit;
 import io.synod.StateTable;
 import io.synod.Versioned;
+import io.synod.support.NamedPart;
 
 /** One of the named state machines in a {@link StateMachines}, with its timers and bookkeeping. */
-final class MachineEntry
+final class MachineEntry implements NamedPart
 {
     private static final long HASH = 0x9E3779B97F4A7C15L;
     private static final int CHANGED_LAST = 1;
     private static final int CHANGED_SINCE = 2;
-    private static final int USED = 4;
 
     final MachineName name;
     final ReplicatedStateMachine machine;
@@ -105,9 +105,22 @@ final class MachineEntry
         }
     }
 
-    boolean isUsed()
+    @Override
+    public String name()
+    {
+        return name.toString();
+    }
+
+    @Override
+    public boolean isUsed()
     {
         return isUsed;
+    }
+
+    @Override
+    public boolean isRemoved()
+    {
+        return false;
     }
 
     StateLimit limit()
@@ -168,8 +181,8 @@ final class MachineEntry
         {
             return null;
         }
-        final int flags =
-            (isChangedLast ? CHANGED_LAST : 0) | (isChangedSince ? CHANGED_SINCE : 0) | (isUsed ? USED : 0);
+        final int flags = (isChangedLast ? CHANGED_LAST : 0) | (isChangedSince ? CHANGED_SINCE : 0) |
+            (isUsed ? MachinePart.USED : 0);
         return new MachinePart(name.key, flags, timers.copy(), snapshot);
     }
 
@@ -210,7 +223,7 @@ final class MachineEntry
         {
             throw new IOException("the state machine '" + name + "' did not read its part of the snapshot to the end");
         }
-        isUsed = (flags & USED) != 0;
+        isUsed = (flags & MachinePart.USED) != 0;
         restoredNs = isUsed ? 0 : lastRestoredNs;
         isChangedLast = (flags & CHANGED_LAST) != 0;
         isChangedSince = (flags & CHANGED_SINCE) != 0;

@@ -49,12 +49,18 @@ public final class MachineName
         return buffer.getLong(offset, ByteOrder.BIG_ENDIAN);
     }
 
-    /** Formats a prefix for error messages, even if it is not a valid name. */
-    static String textOf(final long key)
+    /** The characters of a prefix, without its padding. */
+    static String decode(final long key)
     {
         final byte[] prefix = new byte[PREFIX_LENGTH];
         new UnsafeBuffer(prefix).putLong(0, key, ByteOrder.BIG_ENDIAN);
-        final String text = new String(prefix, StandardCharsets.ISO_8859_1).replaceFirst("\0+$", "");
+        return new String(prefix, StandardCharsets.ISO_8859_1).replaceFirst("\0+$", "");
+    }
+
+    /** Formats a prefix for error messages, even if it is not a valid name. */
+    static String textOf(final long key)
+    {
+        final String text = decode(key);
         return !text.isEmpty() && text.chars().allMatch(c -> c >= ' ' && c < 0x7f) ? "'" + text + "'" :
             String.format("0x%016x", key);
     }

@@ -11,6 +11,9 @@ import io.synod.ReplicatedStateMachine;
 @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
 record MachinePart(long key, int flags, long[] timers, ReplicatedStateMachine.Snapshot snapshot)
 {
+    /** The flag of a machine that has state. */
+    static final int USED = 4;
+
     void writeTo(final DataOutputStream out) throws IOException
     {
         out.writeLong(key);
@@ -25,11 +28,12 @@ record MachinePart(long key, int flags, long[] timers, ReplicatedStateMachine.Sn
         part.finish();
     }
 
-    /** Skips the part of a machine that has been removed. */
-    static void skip(final DataInputStream in) throws IOException
+    /** Skips the part of a machine that this member does not run. Returns whether that machine has state. */
+    static boolean skip(final DataInputStream in) throws IOException
     {
-        in.skipNBytes(1);
+        final int flags = in.readByte();
         in.skipNBytes(2L * Long.BYTES * in.readInt());
         new PartInput(in).skipRest();
+        return (flags & USED) != 0;
     }
 }

@@ -20,6 +20,7 @@ import io.synod.StateLimit;
 import io.synod.StateTable;
 import io.synod.Versioned;
 import io.synod.annotation.Internal;
+import io.synod.support.NamedPart;
 
 /**
  * Runs one unnamed main state machine together with named ones:
@@ -52,13 +53,20 @@ public final class MainMachine implements ReplicatedStateMachine
         this.main = main;
     }
 
-    /**
-     * Adds a named state machine, like {@link StateMachines#add}. Once it has had a command, it cannot be removed,
-     * because a replay would pass its commands to the main state machine.
-     */
+    /** Adds a named state machine, like {@link StateMachines#add}. */
     public MainMachine add(final String name, final ReplicatedStateMachine machine)
     {
         others.add(name, machine);
+        return this;
+    }
+
+    /**
+     * Declares that a named state machine is gone, like {@link StateMachines#remove}. Without this call, a replay would
+     * pass its commands to the main state machine.
+     */
+    public MainMachine remove(final String name)
+    {
+        others.remove(name);
         return this;
     }
 
@@ -165,6 +173,13 @@ public final class MainMachine implements ReplicatedStateMachine
         main.versionParts(parts);
         others.versionParts(
             (code, key) -> parts.accept(Versioned.wrap(code, timeNs -> hasOthers = true, () -> {}), key));
+    }
+
+    @Internal
+    @Override
+    public List<NamedPart> namedParts()
+    {
+        return others.namedParts();
     }
 
     @Override

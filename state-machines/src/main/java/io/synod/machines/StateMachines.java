@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.ObjLongConsumer;
+import java.util.stream.Stream;
 
 import org.agrona.DirectBuffer;
 import org.agrona.collections.ArrayUtil;
@@ -24,6 +25,7 @@ import io.synod.Versioned;
 import io.synod.annotation.Internal;
 import io.synod.failure.Reason;
 import io.synod.machines.refusal.NoMachine;
+import io.synod.support.NamedPart;
 
 /**
  * Runs several named state machines on one log. On every member:
@@ -44,13 +46,13 @@ import io.synod.machines.refusal.NoMachine;
  * <li>If one state machine does not support snapshots, none are taken, and the entire log is retained.
  * <li>You can <b>add a state machine</b> in a rolling upgrade. It starts empty, so send its first command only once all
  *     members have it. It must not set timers in {@code onStart}.
- * <li>You can <b>remove a state machine</b> that has no timers and has received no requests for a while. Its state
- *     disappears with the next snapshot. Do not reuse its name on this log.
+ * <li>A member stops if its code lacks a state machine that has state. To delete that state, call {@link #remove}.
  * </ul>
  */
 public final class StateMachines implements ReplicatedStateMachine
 {
     private final Long2ObjectHashMap<MachineEntry> byKey = new Long2ObjectHashMap<>();
+    private final Long2ObjectHashMap<RemovedMachine> removed = new Long2ObjectHashMap<>();
     private final Addressed addressed = new Addressed();
     private MachinesLimit limit;
     /** The machines, sorted by name regardless of the order in which they were added. */
@@ -68,13 +70,7 @@ public final class StateMachines implements ReplicatedStateMachine
      */
     public StateMachines add(final String name, final ReplicatedStateMachine machine)
     {
-        if (isStarted)
-        {
-            throw new SynodException(Reason.MISUSE,
-                "the state machine '" + name + "' is too late: add it before the node " +
-                "is launched");
-        }
-        final MachineEntry added = new MachineEntry(MachineName.of(name), machine);
+        final MachineEntry added = new MachineEntry(nameToList(name, removed), machine);
         for (final MachineEntry other : machines)
         {
             if (other.number() == added.number())
@@ -87,6 +83,35 @@ public final class StateMachines implements ReplicatedStateMachine
         machines = ArrayUtil.add(machines, added);
         Arrays.sort(machines, Comparator.comparingLong(entry -> entry.name.key));
         return this;
+    }
+
+    /**
+     * Declares that a state machine of earlier code is gone. Write this in place of its {@link #add}, once it has no
+     * timers and gets no more requests, and keep the call. The next snapshot drops its state. Never reuse the name.
+     *
+     * @param name the name under which it was added.
+     * @return this.
+     */
+    public StateMachines remove(final String name)
+    {
+        removed.put(nameToList(name, byKey).key, new RemovedMachine(name));
+        return this;
+    }
+
+    private MachineName nameToList(final String text, final Long2ObjectHashMap<? extends NamedPart> opposite)
+    {
+        if (isStarted)
+        {
+            throw new SynodException(Reason.MISUSE,
+                "the state machine '" + text + "' is too late: add or remove it before the node is launched");
+        }
+        final MachineName name = MachineName.of(text);
+        if (opposite.containsKey(name.key))
+        {
+            throw new IllegalArgumentException(
+                "the state machine '" + text + "' is both added and removed: keep only one of the two calls");
+        }
+        return name;
     }
 
     @Override
@@ -142,7 +167,8 @@ public final class StateMachines implements ReplicatedStateMachine
 
     boolean isFor(final DirectBuffer buffer, final int offset, final int length)
     {
-        return find(buffer, offset, length) != null;
+        return find(buffer, offset, length) != null ||
+            length >= MachineName.PREFIX_LENGTH && removed.containsKey(MachineName.keyAt(buffer, offset));
     }
 
     private MachineEntry find(final DirectBuffer buffer, final int offset, final int length)
@@ -245,6 +271,13 @@ public final class StateMachines implements ReplicatedStateMachine
         }
     }
 
+    @Internal
+    @Override
+    public List<NamedPart> namedParts()
+    {
+        return Stream.<NamedPart>concat(Arrays.stream(machines), removed.values().stream()).toList();
+    }
+
     @Override
     public List<StateTable> tables()
     {
@@ -271,15 +304,16 @@ public final class StateMachines implements ReplicatedStateMachine
         restoredNs = MachinesSnapshot.readHead(data);
         for (int left = data.readInt(); left > 0; left--)
         {
-            final MachineEntry machine = byKey.get(data.readLong());
-            if (machine == null)
-            {
-                MachinePart.skip(data);
-            }
-            else
+            final long key = data.readLong();
+            final MachineEntry machine = byKey.get(key);
+            if (machine != null)
             {
                 machine.restore(data, restoredNs);
                 missing.remove(machine);
+            }
+            else if (MachinePart.skip(data) && !removed.containsKey(key))
+            {
+                throw new SynodException(Reason.INVALID_CONFIG, NamedPart.describeMissing(MachineName.decode(key)));
             }
         }
         for (final MachineEntry machine : missing)

@@ -31,7 +31,7 @@ final class RemovalTest
     private StateMachines newMachines()
     {
         final StateMachines machines = new StateMachines().add("kept", new Alarm());
-        return isRetired ? machines : machines.add("retired", new Alarm());
+        return isRetired ? machines.remove("retired") : machines.add("retired", new Alarm());
     }
 
     /** The worst case: the last command, and the timer after it, belong to the state machine that is removed. */
