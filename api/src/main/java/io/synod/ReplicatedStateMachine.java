@@ -148,12 +148,26 @@ public interface ReplicatedStateMachine
      * Returns a checksum of the state: equal for equal states, and almost certainly different otherwise. Members
      * compare their digests, and a member that differs from the majority stops. This is called after every command, and
      * at other times between commands, so maintain the value incrementally.
+     * <p>
+     * If a class does not implement this method, members compare its responses to commands instead.
      *
      * @return any number; a constant disables the comparison.
      */
     default long digest()
     {
         return 0;
+    }
+
+    /**
+     * Returns whether the state machine that a command is for does not implement {@link #digest}.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag")
+    @Internal
+    default boolean lacksDigest(final Command command)
+    {
+        return MissingDigests.BY_CLASS.get(getClass());
     }
 
     /**

@@ -23,7 +23,8 @@
  * <li>state machines that contain others: {@code ReplicatedStateMachine.digestParts},
  *     {@code ReplicatedStateMachine.versionParts}, {@code StateLimit.authorizeTargets}, {@code Versioned.schema},
  *     {@code Versioned.onActivation}, {@code Versioned.serviceState}, {@code Versioned.serviceBuild},
- *     {@code Versioned.wrap}, {@code ReplicatedStateMachine.onTimerSkipped}, {@code ReplicatedStateMachine.namedParts}
+ *     {@code Versioned.wrap}, {@code ReplicatedStateMachine.onTimerSkipped}, {@code ReplicatedStateMachine.namedParts},
+ *     {@code ReplicatedStateMachine.lacksDigest}
  * </ul>
  * <p>
  * May import: io.synod, annotation, failure, support.

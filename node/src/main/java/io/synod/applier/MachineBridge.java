@@ -282,7 +282,7 @@ public final class MachineBridge implements MachinePort
     @Override
     public long restNs()
     {
-        if (queries.isWaiting() || outbox.hasMessages() || !withheld.isEmpty())
+        if (queries.isWaiting() || outbox.hasMessages() || !withheld.isEmpty() && !mailbox.health().isDisputed())
         {
             return 0;
         }

@@ -56,7 +56,14 @@ public final class MachineHealth
     /** Whether the state may reach clients. */
     public boolean mayAnswer()
     {
-        return answeringStateId == stateId && !isOutvoted;
+        return answeringStateId == stateId && !isOutvoted && !isDisputed();
+    }
+
+    /** Whether a peer has another state, and no majority is known to have this one. */
+    boolean isDisputed()
+    {
+        final Divergence known = divergence;
+        return known != null && !known.isBacked();
     }
 
     void badSteps(final BadSteps steps)

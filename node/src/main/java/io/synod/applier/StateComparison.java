@@ -232,6 +232,7 @@ final class StateComparison
                 sender.repeatDigests(nowNs);
             }
             health.divergence = divergence;
+            mailbox.outbox().needReplica();
             report(divergence);
         }
     }

@@ -11,7 +11,7 @@ import io.synod.server.MachineAnswers;
 /**
  * The replies to commands that wait for the {@link AnswerGate}. They cannot wait in the outbox, because the applier
  * would then stall before it could take the sample that opens the gate. This allocates, but only right after startup or
- * a snapshot transfer.
+ * a snapshot transfer, and while states differ.
  */
 final class WithheldAnswers
 {

@@ -385,6 +385,10 @@ public final class Applier
                 ReplicatedStateMachine.Reply.MAX_LENGTH);
         }
         isAnswered = true;
+        if (length <= ReplicatedStateMachine.Reply.MAX_LENGTH && machine.lacksDigest(current))
+        {
+            sampler.answers.add(timeNs, batch.sequence(), buffer, offset, length);
+        }
         if (length > ReplicatedStateMachine.Reply.MAX_LENGTH)
         {
             // An exception would leave the command half applied. So only the client learns of the failure.
@@ -487,6 +491,7 @@ public final class Applier
         answers.replaceBy(state.answers());
         digests.onRestored(state.lastSequence());
         sampler.hashes.onRestored();
+        sampler.answers.onRestored(state.timeNs());
         machineDigest = state.machineDigest();
         skippedDigest = state.skippedDigest();
         timeNs = state.timeNs();

@@ -239,16 +239,15 @@ public final class DivergenceDetector
     public Divergence divergence()
     {
         long differing = MemberSet.EMPTY;
-        long first = Long.MAX_VALUE;
         long cause = Long.MAX_VALUE;
         boolean isBacked = false;
         for (int id = MemberSet.first(known); id != MemberSet.NOBODY; id = MemberSet.next(known, id))
         {
             if (peers[id].differs())
             {
+                peers[id].isOutnumbered |= 1 + agreeingAfter(peers[id]) >= majority;
+                isBacked = (isBacked || differing == MemberSet.EMPTY) && peers[id].isOutnumbered;
                 differing = MemberSet.with(differing, id);
-                isBacked = peers[id].differsFrom < first ? 1 + agreeingAfter(peers[id]) >= majority : isBacked;
-                first = Math.min(first, peers[id].differsFrom);
                 cause = Math.min(cause, peers[id].cause());
             }
         }

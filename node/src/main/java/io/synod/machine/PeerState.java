@@ -25,6 +25,8 @@ final class PeerState
      * none, because it includes commands from before a member had caught up.
      */
     long firstMismatch = Long.MAX_VALUE;
+    /** Whether a majority has had this member's state since the difference. It stays so if one of them restarts. */
+    boolean isOutnumbered;
     /** The peers that back neither side, because their samples lack the parts that differ. */
     long neutral = MemberSet.EMPTY;
 
@@ -104,6 +106,7 @@ final class PeerState
 
     void forgetAgreement()
     {
+        isOutnumbered = false;
         agreedSequence = DivergenceDetector.NONE;
         agreedSlot = DivergenceDetector.NONE;
     }

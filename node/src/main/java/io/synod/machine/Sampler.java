@@ -20,6 +20,7 @@ final class Sampler
     private static final long MAX_PAUSE_NS = 500_000_000L;
 
     final StateHashes hashes;
+    final AnswerHashes answers;
     private final ReplicatedStateMachine machine;
     private final MachineCalls calls;
     private final LongLongConsumer onPart = this::onPart;
@@ -34,6 +35,7 @@ final class Sampler
         this.machine = machine;
         this.calls = calls;
         hashes = new StateHashes(machine, calls);
+        answers = new AnswerHashes(machine);
     }
 
     /** Whether to sample after the next entry: if it starts a period, is a leader's first, or needs a hash. */
@@ -64,6 +66,7 @@ final class Sampler
         machine.digestParts(onPart);
         calls.exit();
         hashes.forEach(onPart);
+        answers.forEach(onPart);
         return isChanged;
     }
 

@@ -248,12 +248,12 @@ final class MachineHealthTest
 
     @ParameterizedTest
     @EnumSource
-    void statesThatAllDifferAreReportedAndNobodyStops(final Where place) throws Exception
+    void statesThatAllDifferAreReportedAndNobodyStopsOrAnswers(final Where place) throws Exception
     {
         startAll(place);
 
         IntStream.range(0, 3).forEach(id -> machines[id].bias = 10L + id);
-        add();
+        resultOf(log.appendAsync(ONE));
 
         await("doctor", this::findings, "members 1, 2 have another state after command 2; no majority");
         if (place == Where.MAIN_LOG)
@@ -261,7 +261,15 @@ final class MachineHealthTest
             await("/readyz", () -> readiness(0), "the state machines have diverged");
             assertTrue(page(0, "/metrics").contains("synod_alarm{kind=\"states_differ\"} 1"));
         }
-        assertTrue(add() > 10);
+        for (final String finding : place == Where.NAMED_LOG ? List.of("seen by members 0, 1, 2") :
+            List.of("members 0, 2 have another state", "members 0, 1 have another state"))
+        {
+            await("doctor", this::findings, finding);
+        }
+        final CompletableFuture<byte[]> answer = log.submitAsync(ONE);
+        TestCluster.await("all have applied it", () -> Stream.of(machines).allMatch(machine -> machine.sum > 20));
+        assertThrows(TimeoutException.class, () -> answer.get(500, TimeUnit.MILLISECONDS));
+        assertTrue(Stream.of(nodes).allMatch(node -> node.fault() == null));
     }
 
     @ParameterizedTest

@@ -42,6 +42,13 @@ final class ShortCommandsTest
             final byte[] name = Thread.currentThread().getName().getBytes(StandardCharsets.UTF_8);
             reply.reply(new UnsafeBuffer(name), 0, name.length);
         }
+
+        /** The members' answers differ on purpose. */
+        @Override
+        public long digest()
+        {
+            return 0;
+        }
     }
 
     private static String text(final CompletableFuture<byte[]> answer) throws Exception

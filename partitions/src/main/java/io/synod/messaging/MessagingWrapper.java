@@ -214,6 +214,12 @@ final class MessagingWrapper implements ReplicatedStateMachine
     }
 
     @Override
+    public boolean lacksDigest(final Command command)
+    {
+        return machine.lacksDigest(command);
+    }
+
+    @Override
     public void versionParts(final ObjLongConsumer<Versioned> parts)
     {
         machine.versionParts(

@@ -61,14 +61,7 @@ public final class MachineFaultsRun
 
     private void play()
     {
-        final FaultInjector injector = new FaultInjector(cluster);
-        plan.faults().forEach(fault -> cluster.events.after(fault.timeNs(), () -> injector.inject(fault)));
-        client.load = SimProber.Load.COMMANDS;
-        final long endNs = plan.faults().stream().mapToLong(Fault::timeNs).max().orElse(0) + SECOND_NS;
-        cluster.events.runUntil(Math.max(endNs, cluster.options.safetyNs()));
-        cluster.network.calm(all);
-        cluster.members.forEach(SimMember::mend);
-        cluster.clients.finish();
+        injectAndHeal(plan, cluster, client);
         for (int episode = 0; episode < EPISODES; episode++)
         {
             settle();
@@ -84,6 +77,19 @@ public final class MachineFaultsRun
         }
         settle();
         corruptAll();
+    }
+
+    /** Sends commands during the crashes and network faults of a plan, and then heals the cluster. */
+    static void injectAndHeal(final MachinePlan plan, final SimCluster cluster, final SimProber client)
+    {
+        final FaultInjector injector = new FaultInjector(cluster);
+        plan.faults().forEach(fault -> cluster.events.after(fault.timeNs(), () -> injector.inject(fault)));
+        client.load = SimProber.Load.COMMANDS;
+        final long endNs = plan.faults().stream().mapToLong(Fault::timeNs).max().orElse(0) + SECOND_NS;
+        cluster.events.runUntil(Math.max(endNs, cluster.options.safetyNs()));
+        cluster.network.calm(MemberSet.ofFirst(plan.settings().members()));
+        cluster.members.forEach(SimMember::mend);
+        cluster.clients.finish();
     }
 
     /** Ends the last fault, and waits until the log is idle and no member reports a difference. */
@@ -222,6 +228,10 @@ public final class MachineFaultsRun
         cluster.events.runFor(2 * SECOND_NS);
         Violation.check(machines.outvoted == MemberSet.EMPTY, "H4",
             "the member set {} stopped as diverged, although no majority has a different state", machines.outvoted);
+        final long answers = client.answers;
+        client.load = random.pick(List.of(SimProber.Load.COMMANDS, SimProber.Load.LOCAL_QUERIES));
+        cluster.events.runFor(SECOND_NS);
+        Violation.check(client.answers == answers, "H4", "a member answers, although no majority has its state");
     }
 
     /** Starts commands, queries, a periodic timer, or nothing. Returns whether that keeps the log growing. */

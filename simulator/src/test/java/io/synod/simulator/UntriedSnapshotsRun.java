@@ -66,14 +66,7 @@ public final class UntriedSnapshotsRun
 
     private void play()
     {
-        final FaultInjector injector = new FaultInjector(cluster);
-        plan.faults().forEach(fault -> cluster.events.after(fault.timeNs(), () -> injector.inject(fault)));
-        client.load = SimProber.Load.COMMANDS;
-        final long endNs = plan.faults().stream().mapToLong(Fault::timeNs).max().orElse(0) + STEP_NS;
-        cluster.events.runUntil(Math.max(endNs, cluster.options.safetyNs()));
-        cluster.network.calm(ALL);
-        cluster.members.forEach(SimMember::mend);
-        cluster.clients.finish();
+        MachineFaultsRun.injectAndHeal(plan, cluster, client);
         for (int step = 0; cluster.setOf(UntriedSnapshotsRun::hasDeclinedASnapshot) != ALL; step++)
         {
             Violation.check(step < MAX_STEPS, "H8", "a member is down, or does not report its untried snapshots");

@@ -160,6 +160,14 @@ public final class MainMachine implements ReplicatedStateMachine
 
     @Internal
     @Override
+    public boolean lacksDigest(final Command command)
+    {
+        return (others.isFor(command.buffer(), command.offset(), command.length()) ? others : main)
+            .lacksDigest(command);
+    }
+
+    @Internal
+    @Override
     public void digestParts(final LongLongConsumer parts)
     {
         parts.accept(0, main.digest());

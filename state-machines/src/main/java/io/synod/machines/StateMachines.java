@@ -253,6 +253,14 @@ public final class StateMachines implements ReplicatedStateMachine
 
     @Internal
     @Override
+    public boolean lacksDigest(final Command command)
+    {
+        final MachineEntry entry = find(command.buffer(), command.offset(), command.length());
+        return entry != null && entry.machine.lacksDigest(addressed.wrap(command));
+    }
+
+    @Internal
+    @Override
     public void digestParts(final LongLongConsumer parts)
     {
         for (final MachineEntry machine : machines)

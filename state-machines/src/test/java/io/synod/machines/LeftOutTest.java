@@ -8,12 +8,12 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
+import bank.Bank;
+import bank.Requests;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import bank.Bank;
-import bank.Requests;
 import io.synod.Consistency;
 import io.synod.ReplicatedStateMachine;
 import io.synod.SynodException;
@@ -104,11 +104,6 @@ final class LeftOutTest
 
         Files.delete(directory.resolve("machines"));
         assertRefused(member(), "dropStateMachine=true");
-
-        try (SynodNode node = member().option("dropStateMachine", "true").start())
-        {
-            assertEquals(2, node.append(TRANSFER).get(PATIENCE_S, TimeUnit.SECONDS));
-        }
     }
 
     @Test

@@ -192,6 +192,17 @@ class StateMachinesTest
     }
 
     @Test
+    void onlyTheAnswersOfMachinesWithoutADigestAreCompared()
+    {
+        final ReplicatedStateMachine bare = (command, reply) -> {};
+        final TestHost host = new TestHost(new MainMachine(bare).add("bank", new Bank()).add("early", bare));
+
+        assertTrue(host.lacksDigest(new byte[1]));
+        assertTrue(host.lacksDigest(EARLY.address(new byte[1])));
+        assertFalse(host.lacksDigest(BANK.address(new byte[1])));
+    }
+
+    @Test
     void digestsShowADifferenceInAnyMachine()
     {
         final TestHost one = new TestHost(all());
@@ -236,7 +247,8 @@ class StateMachinesTest
         before.apply(EARLY.address(Alarm.in(1, SECOND)), 0);
         before.apply(BANK.address(Requests.transfer(0, 1, 30)), SECOND);
         before.apply(LATE.address(Alarm.in(1, SECOND)), 0);
-        final TestHost after = new TestHost(new StateMachines().add("bank", new Bank()));
+        final TestHost after =
+            new TestHost(new StateMachines().add("bank", new Bank()).remove("early").remove("late"));
         after.restore(before.save());
 
         final byte[] command = BANK.address(Requests.transfer(0, 1, 30));

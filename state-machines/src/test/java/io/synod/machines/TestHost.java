@@ -74,6 +74,11 @@ final class TestHost implements ReplicatedStateMachine.Timers
         return machine.isShort(message(command, sequence + 1));
     }
 
+    boolean lacksDigest(final byte[] command)
+    {
+        return machine.lacksDigest(message(command, sequence + 1));
+    }
+
     void passTime(final long afterNs)
     {
         timeNs += afterNs;

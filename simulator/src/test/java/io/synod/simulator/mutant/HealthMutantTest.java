@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 import io.synod.machine.TrialRestoreTest;
+import io.synod.simulator.AnswersRun;
 import io.synod.simulator.MachineFaultsRun;
 import io.synod.simulator.UntriedSnapshotsRun;
 import io.synod.testkit.LongForm;
@@ -34,6 +35,11 @@ final class HealthMutantTest
             "            requireNeedless(machine);\n", ""),
         Mutant.of("A snapshot that its service could not verify is kept", RULE, "machine/MachineState.java",
             "snapshot itself.\n        requireProof();", "snapshot itself."));
+    private static final List<Mutant> OF_ANSWERS = List.of(
+        Mutant.of("The answers of a state machine without a digest are not compared", "H3", "machine/Sampler.java",
+            "        answers.forEach(onPart);\n", ""),
+        Mutant.of("A restored member compares a period that it has applied only in part", "I20",
+            "machine/AnswerHashes.java", "if (periodNow == partialPeriod)", "if (periodNow == NONE)"));
     private static final List<Mutant> OF_UNTRIED = List.of(
         Mutant.of("The log is truncated up to a snapshot that nobody has restored", "H8", TRIAL,
             "!isWaived && machine.needsTrialRestore()", "false"));
@@ -45,6 +51,7 @@ final class HealthMutantTest
         for (long seed = first; seed < first + SEEDS; seed++)
         {
             assertNull(MachineFaultsRun.run(seed).failure(), "seed " + seed);
+            assertNull(AnswersRun.run(seed).failure(), "seed " + seed);
             assertNull(UntriedSnapshotsRun.run(seed).failure(), "seed " + seed);
         }
     }
@@ -54,6 +61,7 @@ final class HealthMutantTest
     {
         return MutantSuite.of(getClass(), MutantGroup.of(MachineFaultsRun.class, HealthMutants.ALL, WORST_LIMIT),
             MutantGroup.of(TrialRestoreTest.class, OF_TRIALS, 1),
+            MutantGroup.of(AnswersRun.class, OF_ANSWERS, WORST_LIMIT),
             MutantGroup.of(UntriedSnapshotsRun.class, OF_UNTRIED, WORST_LIMIT));
     }
 }

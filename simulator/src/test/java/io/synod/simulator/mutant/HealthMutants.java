@@ -37,6 +37,8 @@ final class HealthMutants
             "stopNs = nowNs + LINGER_NS;", "stopNs = nowNs;"),
         Mutant.of("Only a difference from a majority is reported", "H4", DETECTOR,
             "        if (differing == MemberSet.EMPTY)\n", "        if (!isBacked)\n"),
+        Mutant.of("A member answers although no majority has its state", "H4", "applier/MachineHealth.java",
+            " && !isOutvoted && !isDisputed();", " && !isOutvoted;"),
         Mutant.of("A difference stands although the peer has restarted", "H6", DETECTOR,
             " && peers[from].stateId == stateId;", ";"),
         Mutant.of("A restarted member answers queries before its state is compared", "H5", "applier/ApplierAgent.java",
