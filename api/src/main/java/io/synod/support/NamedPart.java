@@ -14,7 +14,7 @@ public interface NamedPart
     /** Says that this code lacks a state machine which has state, and what to do. */
     static String describeMissing(final String name)
     {
-        return "the state machine '" + name + "' has state in this log, but this code does not run it. Add it to the " +
-            "StateMachines, or correct its name. To delete its state instead, write .remove(\"" + name + "\") there";
+        return "the state machine '" + name + "' has state in this log, but this code does not run it. Add it, or " +
+            "correct its name. To delete its state instead, write .remove(\"" + name + "\") in place of its add";
     }
 }

@@ -109,13 +109,13 @@ final class MachinesFile
         if (missing.remove(UNNAMED))
         {
             throw new ConfigException("dataDirectory: " + config.directory() + " has the state of a state machine " +
-                "without a name, but this code runs only named ones. Run it too, with MainMachine. If you have only " +
-                "removed a wrapper around the StateMachines, or want to give up that state, delete " + path);
+                "without a name, but this code runs only named ones. Run it too, as the main one. If you have " +
+                "only removed a wrapper around the named ones, or want to give up that state, delete " + path);
         }
         if (!missing.isEmpty())
         {
             throw new ConfigException(NamedPart.describeMissing(missing.iterator().next()) +
-                (machine.namedParts().isEmpty() ? ". If you have only wrapped the StateMachines, delete " + path : ""));
+                (machine.namedParts().isEmpty() ? ". If you have only put a wrapper around it, delete " + path : ""));
         }
     }
 

@@ -117,6 +117,9 @@ final class NodeOptions
     static final Option<Boolean> START_BY_MAJORITY = member(Option.of("startByMajority", BOOLEAN,
         "The member with the lowest id forms a new cluster with a majority, instead of waiting for all members.")
         .byDefault(false));
+    static final Option<Boolean> DROP_STATE_MACHINE = member(Option.of("dropStateMachine", BOOLEAN,
+        "Gives up the main log's state, so that the member can start without its state machine.")
+        .byDefault(false));
     static final Option<Boolean> NAMED_LOGS = member(Option.of("namedLogs", BOOLEAN,
         "Hosts named logs and topics. Set it on all members.")
         .byDefault(false));

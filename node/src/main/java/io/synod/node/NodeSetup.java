@@ -255,7 +255,8 @@ public final class NodeSetup
 
     StartRules startRules()
     {
-        return new StartRules(isJoining(), isAutoReplace(), isStartedByMajority(), listeningNs);
+        return new StartRules(
+            isJoining(), isAutoReplace(), isStartedByMajority(), listeningNs, get(NodeOptions.DROP_STATE_MACHINE));
     }
 
     ListenAddress listenAddress()

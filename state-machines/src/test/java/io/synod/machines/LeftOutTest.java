@@ -100,10 +100,15 @@ final class LeftOutTest
             assertEquals(SnapshotOutcome.WRITTEN,
                 node.admin().takeSnapshot(0, Duration.ofSeconds(PATIENCE_S)).orElseThrow().outcome());
         }
-        assertRefused(member().stateMachine(banks("checking")), "MainMachine");
+        assertRefused(member().stateMachine(banks("checking")), "as the main one");
 
         Files.delete(directory.resolve("machines"));
         assertRefused(member(), "dropStateMachine=true");
+
+        try (SynodNode node = member().option("dropStateMachine", "true").start())
+        {
+            assertEquals(2, node.append(TRANSFER).get(PATIENCE_S, TimeUnit.SECONDS));
+        }
     }
 
     @Test

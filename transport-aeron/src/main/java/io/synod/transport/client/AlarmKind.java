@@ -92,7 +92,7 @@ public enum AlarmKind
     STATES_DIFFER(
         "has a state that differs from other members'",
         "the state machine is not deterministic, or the members run different code. A member that a majority " +
-        "outvotes has stopped; without a majority, answers depend on which member gives them",
+        "outvotes has stopped; without a majority, the members answer no commands or queries",
         "fix the cause, and then follow 'Diverged state machines' in docs/operating/troubleshooting.md"),
 
     /** The last snapshot could not be written, or has failed its trial restore. */
