@@ -83,6 +83,16 @@ final class UnfulfilledRequestsTest
     }
 
     @Test
+    void aListOrAForeignWildcardInAFilterIsPointedOut()
+    {
+        for (final String pattern : List.of("stock.17,stock.18", "stock.>"))
+        {
+            expect(0, "--subject '" + pattern + "' is taken literally", "tail --subject " + pattern);
+        }
+        assertEquals("", expect(0, "", "tail --subject stock.*").err());
+    }
+
+    @Test
     void aHeaderHasOneValue() throws IOException
     {
         expect(2, "--header a is given with two values",

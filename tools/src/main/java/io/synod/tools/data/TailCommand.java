@@ -7,6 +7,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -55,6 +57,8 @@ public final class TailCommand extends ClientCommand
 {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final String FIRST = "first";
+    /** Lists, and the wildcards of NATS, MQTT, shells and SQL. */
+    private static final Pattern FOREIGN_SYNTAX = Pattern.compile("[,;| >#+?%\\[]");
 
     @Mixin
     private LogChoice log = new LogChoice();
@@ -119,13 +123,9 @@ public final class TailCommand extends ClientCommand
             throw mistake("--name must have 1 to " + SubscriptionDescriptor.MAX_NAME_LENGTH +
                 " printable ASCII characters and no spaces");
         }
-        try
+        if (patterns != null)
         {
-            Optional.ofNullable(patterns).ifPresent(SubjectFilter::of);
-        }
-        catch (final IllegalArgumentException ex)
-        {
-            throw mistake("--subject: " + ex.getMessage());
+            checkPatterns();
         }
         final ClientConfig config = config();
         try (StopSignal stop = new StopSignal())
@@ -143,6 +143,22 @@ public final class TailCommand extends ClientCommand
             }
             return exitCode;
         }
+    }
+
+    private void checkPatterns()
+    {
+        try
+        {
+            SubjectFilter.of(patterns);
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            throw mistake("--subject: " + ex.getMessage());
+        }
+        // A subject may have these characters, so such a pattern cannot be refused.
+        Stream.of(patterns).filter(FOREIGN_SYNTAX.asPredicate()).forEach(pattern -> printError("--subject '" +
+            pattern + "' is taken literally. To select several subjects, repeat --subject, or end a prefix with *, " +
+            "as in 'stock.*'"));
     }
 
     private long fromSequence()
