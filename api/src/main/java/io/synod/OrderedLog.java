@@ -428,7 +428,8 @@ public interface OrderedLog extends AutoCloseable
      * do not send the others. Sequences remain the log's, and a reader's position also advances over what it does not
      * get.
      *
-     * @param patterns 1 to 256 subjects, or prefixes followed by {@code *}, with at most 4,096 bytes in all.
+     * @param patterns 1 to 256 subjects, or prefixes followed by {@code *}, with at most 4,096 bytes in all,
+     *                 counting one byte between patterns.
      * @return a view whose other methods are this log's. Closing it has no effect.
      * @throws IllegalArgumentException if a pattern is invalid.
      * @throws IllegalStateException    if this log is a filtered view already.

@@ -52,7 +52,7 @@ public final class SubjectFilter
     private static IllegalArgumentException invalid()
     {
         return new IllegalArgumentException("a filter has 1 to " + MAX_PATTERNS + " patterns, and at most " +
-            MAX_LENGTH + " bytes in all: use a prefix, such as 'stock.*'");
+            MAX_LENGTH + " bytes in all, with one byte between patterns: use a prefix, such as 'stock.*'");
     }
 
     /**

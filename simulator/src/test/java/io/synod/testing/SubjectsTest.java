@@ -4,6 +4,7 @@ package io.synod.testing;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -45,6 +46,7 @@ import io.synod.node.SynodClient;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -323,6 +325,18 @@ class SubjectsTest
     {
         final long sequence = client.publish(Append.of(new byte[1 << 20])).get();
         assertEquals(sequence + 1, client.endSequence().get());
+    }
+
+    @Test
+    void theLimitOfAFilterIsAsItsMessageSays()
+    {
+        final String[] patterns = new String[256];
+        Arrays.fill(patterns, "x".repeat(15));
+        patterns[0] += "x";
+        assertNotNull(client.filter(patterns));
+        patterns[1] += "x";
+        assertTrue(assertThrows(IllegalArgumentException.class, () -> client.filter(patterns)).getMessage()
+            .contains("at most 4096 bytes in all, with one byte between patterns"));
     }
 
     @Test

@@ -227,7 +227,7 @@ public final class NamedSubscription extends WaitingSubscription
         }
         if (position.refusal() == Proposal.SUBSCRIPTION_LIMIT)
         {
-            throw refused(Reason.LIMIT_REACHED, "the cluster has reached its limit of " + SavedPositions.MAX_NAMES +
+            throw refused(Reason.LIMIT_REACHED, "the log has reached its limit of " + SavedPositions.MAX_NAMES +
                 " named subscriptions, so '" + name +
                 "' cannot be added: remove an unused one with 'synod subscriptions remove NAME'");
         }
