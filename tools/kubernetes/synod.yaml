@@ -127,8 +127,9 @@ spec:
             initialDelaySeconds: 30
             timeoutSeconds: 5
             failureThreshold: 6
+          # The other pods stay ready while one is down. The budget and rolling-update then prevent evictions.
           readinessProbe:
-            httpGet: {path: /readyz, port: http}
+            httpGet: {path: "/readyz?exclude=redundancy", port: http}
             periodSeconds: 2
             timeoutSeconds: 2
           resources:

@@ -110,9 +110,10 @@ public final class ReplicaCheck
             " yet");
     }
 
-    private static Result withoutCatalog(final List<LogNote> notes, final boolean isExcused)
+    private Result withoutCatalog(final List<LogNote> notes, final boolean isExcused)
     {
-        notes.add(new LogNote(LogNote.Kind.MISSING, Catalog.NAME,
+        final boolean hasReplica = isAdmitted(replicas.replica(Catalog.ID));
+        notes.add(new LogNote(hasReplica ? LogNote.Kind.BEHIND : LogNote.Kind.MISSING, Catalog.NAME,
             "the member has not learned yet which replicas it should have", 0));
         return new Result(notes, isExcused ? "" : "the member does not have a current catalog of named logs yet");
     }

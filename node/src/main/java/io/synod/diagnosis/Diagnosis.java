@@ -54,6 +54,7 @@ public final class Diagnosis
             checkLeadership();
         }
         now.stream().filter(answer -> answer.status() == null).forEach(this::checkSilence);
+        Redundancy.of(members.voters(), List.of(), members.running() & ~emptied).ifPresent(symptoms::add);
         new KeyDiagnosis(now).diagnose(symptoms);
         new LinkDiagnosis(now, lists, symptoms).diagnose();
         new PathDiagnosis(before, now, symptoms).diagnose();

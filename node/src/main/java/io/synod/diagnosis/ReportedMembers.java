@@ -70,6 +70,17 @@ final class ReportedMembers
         return MemberSet.size(voters);
     }
 
+    long voters()
+    {
+        return voters;
+    }
+
+    /** The members that answer, or that another member hears from. */
+    long running()
+    {
+        return answering | heard;
+    }
+
     int quorum()
     {
         return size() / 2 + 1;

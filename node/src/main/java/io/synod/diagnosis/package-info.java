@@ -5,7 +5,7 @@
  *
  * <pre>
  *   ClusterSample ---&gt; Diagnosis ---&gt; its checks: ReportedMembers, MemberLists, LinkDiagnosis, MemberDiagnosis,
- *                        |                            LogDiagnosis, NamedLogsView, ZoneDiagnosis
+ *                        |                            LogDiagnosis, NamedLogsView, Redundancy, ZoneDiagnosis
  *                        \---&gt; Probes: plain datagrams to the members that do not answer
  * </pre>
  * <dl>

@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -13,9 +15,11 @@ import java.util.stream.Stream;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 
+import io.synod.diagnosis.Redundancy;
 import io.synod.diagnosis.StatusFormat;
 import io.synod.member.config.LogLevel;
 import io.synod.member.metrics.MemberMetrics;
+import io.synod.member.metrics.Metric;
 import io.synod.process.NodeCore;
 import io.synod.process.NodeProcess;
 import io.synod.protocol.ConfigException;
@@ -130,7 +134,7 @@ public final class MemberPages implements AutoCloseable
             case "/metrics" -> sendMetrics(exchange);
             case "/metrics/logs" -> sendToKnownHost(exchange, this::sendLogMetrics);
             case "/livez" -> sendHealth(exchange, livenessProblem());
-            case "/readyz" -> sendHealth(exchange, readinessProblem());
+            case "/readyz" -> sendReadiness(exchange);
             default -> PageServer.send(exchange, PageServer.NOT_FOUND, PageServer.TEXT,
                 "not found; the paths are /, /metrics, /metrics/logs, /livez and /readyz\n");
         }
@@ -215,6 +219,30 @@ public final class MemberPages implements AutoCloseable
         PageServer.send(exchange, lacksToken ? UNAUTHORIZED : PageServer.OK, "application/json", state.toString());
     }
 
+    /**
+     * A lack of redundancy affects all members at once. A probe that routes traffic must therefore not see it, or the
+     * loss of one member would take all the others out of service. Kubernetes' probes always route traffic.
+     */
+    private void sendReadiness(final HttpExchange exchange) throws IOException
+    {
+        final NodeProcess running = process;
+        final String problem = readinessProblem(running);
+        final String query = Objects.requireNonNullElse(exchange.getRequestURI().getQuery(), "");
+        final String agent = Objects.requireNonNullElse(exchange.getRequestHeaders().getFirst("User-Agent"), "");
+        final boolean routesTraffic =
+            List.of(query.split("&")).contains("exclude=redundancy") || agent.startsWith("kube-probe/");
+        sendHealth(exchange, problem != null || routesTraffic ? problem : lackOfRedundancy(running));
+    }
+
+    /** Why no member may stop, and the remedy; null unless one more failure would stop a log. */
+    private static String lackOfRedundancy(final NodeProcess ready)
+    {
+        final MemberMetrics metrics = ready.member().metrics();
+        return Optional.ofNullable(ready.member().control().membership())
+            .flatMap(membership -> Redundancy.of(membership.voters(), metrics.voterSets(), metrics.get(Metric.HEARS)))
+            .map(symptom -> symptom.found() + ": " + symptom.remedy()).orElse(null);
+    }
+
     private static void sendHealth(final HttpExchange exchange, final String problem) throws IOException
     {
         PageServer.send(exchange, problem == null ? PageServer.OK : UNAVAILABLE, PageServer.TEXT,
@@ -232,9 +260,8 @@ public final class MemberPages implements AutoCloseable
      * Why the member is not ready; null if it is. It is not ready while it cannot serve clients, or while stopping
      * another member would be unsafe.
      */
-    private String readinessProblem()
+    private String readinessProblem(final NodeProcess running)
     {
-        final NodeProcess running = process;
         if (running == null || livenessProblem() != null)
         {
             return running == null ? "the member is starting" : livenessProblem();

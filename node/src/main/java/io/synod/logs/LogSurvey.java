@@ -69,9 +69,11 @@ public final class LogSurvey implements Runnable
      *
      * @param notes       the logs without a majority, and those whose replica this node lacks.
      * @param unreadiness why this node is not ready; empty if it is. Until it is ready, stop no other node.
+     * @param voterSets   the distinct sets of voters that the logs have.
      */
     public record CatalogView(
-        List<Listed> logs, List<LogNote> notes, String unreadiness, Map<Integer, String> zones, List<ZoneRisk> risks)
+        List<Listed> logs, List<LogNote> notes, String unreadiness, Set<Long> voterSets, Map<Integer, String> zones,
+        List<ZoneRisk> risks)
     {
     }
 
@@ -144,6 +146,7 @@ public final class LogSurvey implements Runnable
         manager.nodes().pendingInNamedLogs(open.stream()
             .flatMap(log -> log.metrics().versions(log.plan().name()).stream()).filter(MachineVersion::isPending)
             .sorted(Comparator.comparing(MachineVersion::log)).toList());
+        manager.nodes().voterSets(view.voterSets);
         manager.nodes().placement(new PlacementStatus(view.zones, view.risks, sizes(open),
             open.stream().mapToLong(log -> Math.max(0, log.metrics().get(Metric.DISK_GROWTH))).sum()));
         manager.nodes().namedLogs(new NamedLogsStatus(view.logs.size(),

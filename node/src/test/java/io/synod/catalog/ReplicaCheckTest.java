@@ -100,6 +100,14 @@ final class ReplicaCheckTest implements Replicas
     }
 
     @Test
+    void aCatalogThatIsCatchingUpIsBehindAndOnlyALostOneIsMissing()
+    {
+        assertEquals(LogNote.Kind.BEHIND, check.check(catalog, false, true, nowNs).notes().get(0).kind());
+        locals.put(Catalog.ID, WAITING);
+        assertEquals(MISSING, check.check(catalog, false, true, nowNs).notes().get(0).kind());
+    }
+
+    @Test
     void aMemberThatHasLostTheCatalogIsNeverExcusedButAFounderIs()
     {
         locals.put(Catalog.ID, WAITING);

@@ -64,8 +64,13 @@ final class ReadinessTest
 
     private void awaitReady(final int id) throws Exception
     {
+        awaitOk(id, "/readyz?exclude=redundancy");
+    }
+
+    private void awaitOk(final int id, final String path) throws Exception
+    {
         final long deadlineNs = System.nanoTime() + TestCluster.DEADLINE_NS;
-        for (String body = ""; !"ok\n".equals(body); body = MemberPagesTest.get(nodes[id], "/readyz").body())
+        for (String body = ""; !"ok\n".equals(body); body = MemberPagesTest.get(nodes[id], path).body())
         {
             assertTrue(System.nanoTime() - deadlineNs < 0, "member " + id + " is not ready: " + body);
             idle.idle();
@@ -115,5 +120,8 @@ final class ReadinessTest
         start(2);
         awaitReady(0);
         awaitReady(2);
+        awaitUnready(0, "one more failure would stop the cluster, because member 1 is down");
+        start(1);
+        awaitOk(0, "/readyz");
     }
 }

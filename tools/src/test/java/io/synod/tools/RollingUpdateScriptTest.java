@@ -33,6 +33,7 @@ final class RollingUpdateScriptTest
         case "$3 $4" in
             "get statefulset") echo 'prod|2|2|3|new' ;;
             "get pods") cat "$(grep -c . evicted)" ;;
+            "get --raw") [ ! -e fragile ] || { echo "$5 failed" >&2; exit 1; } ;;
             "create --raw") [ ! -e refuse ] || { echo 'budget exhausted' >&2; exit 1; }; echo "$5" >> evicted ;;
             *) exit 9 ;;
         esac
@@ -95,6 +96,15 @@ final class RollingUpdateScriptTest
     {
         assertEquals(exitCode, run(states.split("; ")), () -> output);
         assertEquals(pods, evicted(), output);
+    }
+
+    @Test
+    void evictsNoReadyPodWhileOneMoreFailureWouldStopTheCluster() throws Exception
+    {
+        Files.createFile(directory.resolve("fragile"));
+        assertEquals(1, run("old old old"));
+        assertEquals("", evicted());
+        assertTrue(output.contains("/api/v1/namespaces/prod/pods/synod-2:9190/proxy/readyz failed"), output);
     }
 
     @Test

@@ -4,6 +4,7 @@ package io.synod.logs.agent;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 import io.synod.MachineKind;
 import io.synod.NamedLogs;
@@ -98,7 +99,8 @@ public final class NodeCatalog implements AutoCloseable
         final List<CatalogEntry> entries = catalog.entries();
         final LogMembership nodes = replicas.nodes().membership();
         return new LogSurvey.CatalogView(entries.stream().skip(1).map(this::listed).toList(), result.notes(),
-            result.unreadiness(), ZoneCheck.zonesOf(catalog.zones(), nodes),
+            result.unreadiness(), entries.stream().map(entry -> entry.actual().voters()).collect(Collectors.toSet()),
+            ZoneCheck.zonesOf(catalog.zones(), nodes),
             isCurrent ? ZoneCheck.risksOf(entries, catalog.zones(), nodes) : List.of());
     }
 

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -49,6 +50,7 @@ public final class MemberMetrics
     private volatile String members = "";
     private volatile NamedLogsStatus namedLogs;
     private volatile PlacementStatus placement = PlacementStatus.EMPTY;
+    private volatile Set<Long> voterSets = Set.of();
     private volatile List<VersionedPart> versions = List.of();
     private volatile boolean isActivationAutomatic;
     private volatile List<MachineVersion> pendingInNamedLogs = List.of();
@@ -209,6 +211,18 @@ public final class MemberMetrics
     public PlacementStatus placement()
     {
         return placement;
+    }
+
+    /** Publishes the distinct sets of voters that the named logs have. Used only on the metrics of log 0. */
+    public void voterSets(final Set<Long> sets)
+    {
+        voterSets = sets;
+    }
+
+    /** The voters of the cluster's named logs; empty if they are disabled. Thread-safe; not in shared memory. */
+    public Set<Long> voterSets()
+    {
+        return voterSets;
     }
 
     /** Sets the state machines whose code has a version above 0. */

@@ -20,6 +20,7 @@ import io.synod.diagnosis.Diagnosis;
 import io.synod.diagnosis.LinkFormat;
 import io.synod.diagnosis.NamedLogsView;
 import io.synod.diagnosis.Probes;
+import io.synod.diagnosis.Redundancy;
 import io.synod.diagnosis.RetainedCommands;
 import io.synod.diagnosis.StatusFormat;
 import io.synod.diagnosis.Symptom;
@@ -51,7 +52,7 @@ import io.synod.transport.client.MemberStatus;
             "differ, disks that are stalled or will be full within 12 hours, damaged or full journals, failing " +
             "snapshots, named logs that lack a leader or a replica, logs that would not survive the loss of a zone, " +
             "topics and stores that lack a log, Kafka transactions that hold readers back, and compaction that " +
-            "fails or is far behind."
+            "fails or is far behind. It also reports when one more failure would stop the cluster or a named log."
     },
     footer = {"", "Exit codes: 0 healthy; 1 a problem was found; 2 usage error; 3 no member is reachable."})
 public final class DoctorCommand extends ClientCommand
@@ -147,6 +148,7 @@ public final class DoctorCommand extends ClientCommand
                 leader.address().memberId() + " leads with ballot " +
                 StatusFormat.ballot(leader.status().leaderBallot) + ", and all have decided at least up to sequence " +
                 StatusFormat.number(StatusFormat.decidedSequence(before)));
+            Redundancy.note(now).ifPresent(note -> out.println("note: " + note));
             if (named.isEnabled())
             {
                 out.println("named logs: " + named.totals());
@@ -191,6 +193,7 @@ public final class DoctorCommand extends ClientCommand
             final NamedLogs logs = client.logs();
             final List<LogInfo> listed = logs.list("").get(waitNs, TimeUnit.NANOSECONDS);
             final List<MemberStatus> members = now.stream().map(Answer::status).filter(Objects::nonNull).toList();
+            Redundancy.ofLogs(now, listed).ifPresent(symptoms::add);
             final HeldReaders held = new HeldReaders(logs, waitNs, HeldReaders.ENDING_LIMIT);
             symptoms.addAll(check("Kafka transactions", () -> held.find(listed)));
             symptoms.addAll(check("compacted topics", () -> CleanerBacklog.find(logs, listed, members, waitNs)));

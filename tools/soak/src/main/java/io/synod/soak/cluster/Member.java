@@ -169,12 +169,12 @@ public final class Member
         cluster.launcher.kill(id);
     }
 
-    /** Whether {@code /readyz} returns 200. A member that does not listen yet is not ready. */
+    /** Whether {@code /readyz} passes for this member alone. A member that does not listen yet is not ready. */
     public boolean isReady()
     {
         try
         {
-            final HttpURLConnection probe = request("/readyz");
+            final HttpURLConnection probe = request("/readyz?exclude=redundancy");
             final int status = probe.getResponseCode();
             probe.disconnect();
             return status == HttpURLConnection.HTTP_OK;
