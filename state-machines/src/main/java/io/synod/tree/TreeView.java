@@ -27,6 +27,12 @@ public record TreeView(
         return TreePath.isValid(path) ? nodes.find(TreePath.keyOf(path)) : null;
     }
 
+    /** Whether an import has begun and is not complete. */
+    public boolean isImporting()
+    {
+        return find(TreeImport.MARK) != null;
+    }
+
     Znode find(final byte[] key)
     {
         return nodes.find(key);

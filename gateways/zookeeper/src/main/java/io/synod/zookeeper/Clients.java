@@ -15,6 +15,7 @@ import org.agrona.concurrent.NanoClock;
 import io.synod.OrderedLog;
 import io.synod.tree.Applied;
 import io.synod.tree.TreeRequest;
+import io.synod.tree.TreeView;
 
 /**
  * Tracks a gateway's client connections, stores the state that they share, and keeps their sessions alive. Only the
@@ -94,10 +95,17 @@ final class Clients implements TreeChannel.Listener
         return nowNs - leaderSeenNs;
     }
 
-    /** Whether the members are slow or unreachable, so that clients should use another server. */
+    /** A client would take the nodes that an import has yet to copy for deleted, and create them again. */
+    private boolean isImporting()
+    {
+        final TreeView view = treeChannel.view();
+        return view != null && view.isImporting();
+    }
+
+    /** Whether clients must be sent away, as when the members are slow or unreachable. */
     private boolean isStalled()
     {
-        return leaderlessNs() > MAX_SILENCE_NS || !cluster.isCurrent().getAsBoolean() ||
+        return leaderlessNs() > MAX_SILENCE_NS || !cluster.isCurrent().getAsBoolean() || isImporting() ||
             reportedNs != 0 && clock.nanoTime() - reportedNs > MAX_SILENCE_NS;
     }
 

@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
@@ -165,6 +167,15 @@ class ImportTest
         return exitCode + "\n" + out;
     }
 
+    private static void awaitAnswer(final SynodServer server, final String toIsro)
+    {
+        final IdleStrategy idle = new SleepingMillisIdleStrategy(5);
+        while (!toIsro.equals(ServerProcess.askPatiently(server.port(), "isro")))
+        {
+            idle.idle();
+        }
+    }
+
     @Test
     void eachNodeIsTheSameAndNumbersGoOn() throws Exception
     {
@@ -175,12 +186,15 @@ class ImportTest
             // An import that was broken off.
             server.submit(TreeRequest.importNodes(new TreeRequest.Origin(0, 0), new TreeRequest.Import(
                 data.name(), data.endZxid(), 0, false, data.nodes().subList(0, HALF_DONE))));
+            awaitAnswer(server, "null");
+            assertThrows(IOException.class, () -> new WireClient(server.port()).close(), "half a tree is not served");
             final String said = run(server, snapshots.toString(), "--log-directory", logs.toString());
             assertTrue(said.startsWith("0\n"), said);
             assertTrue(said.contains("resuming after the " + HALF_DONE + " of "), said);
             assertTrue(said.contains("sessions (1) with ephemeral nodes: " +
                 StatusFormat.number(original.ephemeral()) + ", /p"), said);
             assertTrue(said.contains("quotas: 1, /p0"), said);
+            awaitAnswer(server, "rw");
             final ZooKeeper client = connect(server.port());
             final Map<String, String> found = TreeDump.of(client).withoutSessions(0);
             expected.forEach((path, node) -> assertEquals(node, found.get(path), path));

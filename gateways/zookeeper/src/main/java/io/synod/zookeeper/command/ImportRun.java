@@ -228,13 +228,12 @@ final class ImportRun
                 StatusFormat.number(answer.number()) + " nodes. If they come from a completed import, there is " +
                 "nothing left to do. Otherwise delete them, or start the members with empty data directories");
             case TreeError.OTHER_IMPORT -> throw new ConfigException("the cluster has " +
-                StatusFormat.number(answer.number()) + " nodes from an unfinished import of other data, which 'get " +
-                "/zookeeper/import' identifies. Finish that import, or start the members with empty data directories");
+                StatusFormat.number(answer.number()) + " nodes from an unfinished import of other data: finish " +
+                "that import, or start the members with empty data directories");
             case TreeError.BAD_VERSION -> throw incomplete("another import of the same data is running", null);
-            case TreeError.NODE_EXISTS -> throw incomplete("a client has created " + path + " meanwhile: delete it, " +
-                "and keep clients away until the import is complete", null);
-            case TreeError.NO_NODE -> throw incomplete("a client has deleted the parent of " + path + " meanwhile: " +
-                "create it, and keep clients away until the import is complete", null);
+            case TreeError.NODE_EXISTS, TreeError.NO_NODE -> throw new ConfigException("a client has created " + path +
+                ", or deleted its parent, during the import: keep clients away, start the members with empty data " +
+                "directories, and import again");
             case TreeError.QUOTA_EXCEEDED ->
                 throw incomplete("the tree has reached its heap limit: increase -Xmx on all members", null);
             case TreeError.NO_AUTH -> throw incomplete("the credentials lack the right administer", null);
