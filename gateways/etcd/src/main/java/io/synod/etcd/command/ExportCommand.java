@@ -3,9 +3,12 @@ package io.synod.etcd.command;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -107,7 +110,8 @@ final class ExportCommand extends ToolCommand implements Callable<Integer>
         // Probe the gateway with a deadline first, because the snapshot call has none.
         MaintenanceGrpc.newBlockingStub(channel).withDeadlineAfter(Endpoints.CALL_SECONDS, TimeUnit.SECONDS)
             .status(StatusRequest.getDefaultInstance());
-        try (OutputStream out = Files.newOutputStream(PrivateFiles.recreateFile(part)))
+        try (FileChannel written = FileChannel.open(PrivateFiles.recreateFile(part), StandardOpenOption.WRITE);
+            OutputStream out = Channels.newOutputStream(written))
         {
             final Iterator<SnapshotResponse> pieces =
                 MaintenanceGrpc.newBlockingStub(channel).snapshot(SnapshotRequest.getDefaultInstance());
@@ -115,6 +119,8 @@ final class ExportCommand extends ToolCommand implements Callable<Integer>
             {
                 pieces.next().getBlob().writeTo(out);
             }
+            // Otherwise a power failure could leave neither this export nor the one that it replaces.
+            written.force(true);
         }
     }
 
