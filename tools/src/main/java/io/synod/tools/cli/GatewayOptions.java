@@ -30,6 +30,9 @@ import static io.synod.options.OptionType.PATH;
  */
 public final class GatewayOptions
 {
+    static final String ROOT_PASSWORD_VARIABLE = "SYNOD_ETCD_ROOT_PASSWORD";
+    static final String SUPER_DIGEST_VARIABLE = "SYNOD_ZOOKEEPER_SUPER_DIGEST";
+
     private static final List<Option<?>> ALL = new ArrayList<>();
     private static final OptionType<String> ADDRESS = OptionType.text("`host:port`");
     private static final Pattern HOST_AND_PORT = Pattern.compile("(?:([\\w.-]+)|\\[([\\w:.]+)]):([1-9][0-9]{0,4})");
@@ -48,7 +51,7 @@ public final class GatewayOptions
         .byDefault("none", values -> List.of()));
     public static final Option<String> ETCD_ROOT_PASSWORD = add(Option.of("etcd.rootPassword", OptionType.text("text"),
         "If etcd authentication is disabled at startup, enables it, with this password for the user `root`.")
-        .byDefault("`$SYNOD_ETCD_ROOT_PASSWORD`", values -> System.getenv("SYNOD_ETCD_ROOT_PASSWORD")).secret());
+        .byDefault("`$" + ROOT_PASSWORD_VARIABLE + "`", values -> System.getenv(ROOT_PASSWORD_VARIABLE)).secret());
     public static final Option<Boolean> ETCD_OPEN = add(open("etcd"));
 
     public static final Option<String> ZOOKEEPER_LISTEN = add(Option.of("zookeeper.listen", ADDRESS,
@@ -58,7 +61,7 @@ public final class GatewayOptions
     public static final Option<String> ZOOKEEPER_SUPER_DIGEST = add(Option.of("zookeeper.superDigest",
         OptionType.text("`name:hash`"),
         "The digest identity that passes every ACL check.")
-        .byDefault("`$SYNOD_ZOOKEEPER_SUPER_DIGEST`", values -> System.getenv("SYNOD_ZOOKEEPER_SUPER_DIGEST"))
+        .byDefault("`$" + SUPER_DIGEST_VARIABLE + "`", values -> System.getenv(SUPER_DIGEST_VARIABLE))
         .secret());
     public static final Option<Long> ZOOKEEPER_MAX_SESSION_TIMEOUT = add(
         Option.of("zookeeper.maxSessionTimeout", DURATION,

@@ -23,6 +23,10 @@ public class OptionSettings
 {
     /** Options that clients and members must have in common. */
     private static final Set<String> SHARED = Set.of("members", "clusterName", "keys", "secret");
+    /** The options that hold secrets, each with its environment variable. */
+    private static final Map<String, String> SECRETS = Map.of("secret", "SYNOD_SECRET",
+        GatewayOptions.ETCD_ROOT_PASSWORD.name(), GatewayOptions.ROOT_PASSWORD_VARIABLE,
+        GatewayOptions.ZOOKEEPER_SUPER_DIGEST.name(), GatewayOptions.SUPER_DIGEST_VARIABLE);
 
     @Option(
         names = "--config",
@@ -93,11 +97,14 @@ public class OptionSettings
 
     private Properties overridden(final Properties properties, final Map<String, String> commandLine)
     {
-        if (settings.containsKey("secret"))
+        SECRETS.forEach((name, variable) ->
         {
-            throw new ConfigException("--set secret is not allowed, because other users can see a command line: " +
-                "set the environment variable SYNOD_SECRET instead");
-        }
+            if (settings.containsKey(name))
+            {
+                throw new ConfigException("--set " + name + " is not allowed, because other users can see a command " +
+                    "line: set the environment variable " + variable + " instead");
+            }
+        });
         if (keys != null)
         {
             properties.remove("secret");

@@ -114,6 +114,8 @@ final class ServerOptionsTest
         "zookeeper.containerCheckInterval=2min | zookeeper.containerCheckInterval=2min must be in [10ms, 1min]",
         "--zookeeper-max-session-timeout=3s | --zookeeper-max-session-timeout=3s must be in [4s, ",
         "--zookeeper-admin=a:1 " + ETCD + "| --zookeeper-admin is for a gateway that is not enabled: add --zookeeper",
+        "--set=etcd.rootPassword=a      | --set etcd.rootPassword is not allowed",
+        "--set=zookeeper.superDigest=a:b | --set zookeeper.superDigest is not allowed",
         "--client-urls=0=http://a       | --client-urls is for a gateway that is not enabled: add --etcd",
         "--cert-file=a --key-file=b     | --cert-file is for a gateway that is not enabled",
         "--etcd=2379                    | --etcd=2379 must be an address and a port, as in 127.0.0.1:2379",
