@@ -49,7 +49,7 @@ enum NodeTools implements GatewayTools
     @Override
     public boolean mayHaveCredentials(final OrderedLog log)
     {
-        return !(log instanceof MainLog known) || known.clientConfig().transport().hasCredentials();
+        return !(log instanceof FutureLog known) || known.access().hasCredentials();
     }
 
     @Override

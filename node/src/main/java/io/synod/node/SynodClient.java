@@ -30,8 +30,8 @@ public final class SynodClient extends MainLog
     private static LogConnector newConnector(final ClientConfig config)
     {
         final LogConnector.Owner owner = new LogConnector.Owner("the client",
-            Credentials.party(config.transport()), config.times(), Members.NOBODY, config.maxCommandLength(),
-            () -> null);
+            Credentials.party(config.transport()), config.transport().hasCredentials(), config.times(), Members.NOBODY,
+            config.maxCommandLength(), () -> null);
         final PollingThreads threads = PollingThreads.ofClient(config.transport());
         final SharedChannels channels = new SharedChannels(
             config.transport(), config.members(), config.clientIdentity(), config.responseHost(), threads);

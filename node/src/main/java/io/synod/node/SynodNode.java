@@ -99,7 +99,8 @@ public final class SynodNode extends MainLog
     {
         final NodeConfig config = setup.config();
         final LogConnector.Owner owner = new LogConnector.Owner("the node of member " + config.memberId(), Party.MEMBER,
-            ClientTimes.defaults(), config.memberId(), config.limits().maxCommandLength(), process::fault);
+            config.transport().hasCredentials(), ClientTimes.defaults(), config.memberId(),
+            config.limits().maxCommandLength(), process::fault);
         final SharedChannels channels = SharedChannels.ofNode(process.driver(), config.transport(), config.members(),
             setup.listenAddress(), config.clientIdentity(), threads);
         return new LogConnector(owner, channels, () -> config.idleMode().newStrategy(threads));

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.synod.LogOptions;
 import io.synod.OrderedLog;
 import io.synod.etcd.command.EtcdCommand;
 import io.synod.node.SynodClient;
@@ -86,6 +87,18 @@ final class StrangersTest
                 }
                 assertStarts("HTTP/1.1 503", send(gateway, "GET /health", "127.0.0.1", null));
             }
+        }
+    }
+
+    @Test
+    void aSecretCountsAsCredentialsAlsoForANamedLog() throws Exception
+    {
+        final String members = FreePorts.members(1);
+        try (SynodNode node = SynodNode.builder(0, members, directory).option("namedLogs", "true")
+            .option("secret", "uQ3mZk8Vx1Rb7TnY5cWd2LpH9sJf4GaE").start())
+        {
+            node.logs().create("keys", LogOptions.defaults().withMachine("store")).get();
+            assertRefused("the cluster has credentials", LOCAL, node.log("keys"));
         }
     }
 

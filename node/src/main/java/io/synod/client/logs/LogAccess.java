@@ -54,6 +54,11 @@ public sealed class LogAccess permits NamedLogAccess
         return connector.owner.party();
     }
 
+    public boolean hasCredentials()
+    {
+        return connector.owner.hasCredentials();
+    }
+
     public void require(final Right right)
     {
         party().require(right);

@@ -58,7 +58,8 @@ public final class LogConnector
      * @param fault   the fault that has stopped the node; null while it runs, and for a client.
      */
     public record Owner(
-        String name, Party party, ClientTimes times, int nearest, int maxCommandLength, Supplier<Throwable> fault)
+        String name, Party party, boolean hasCredentials, ClientTimes times, int nearest, int maxCommandLength,
+        Supplier<Throwable> fault)
     {
     }
 
