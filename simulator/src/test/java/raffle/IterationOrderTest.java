@@ -10,14 +10,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.logging.Logger;
 
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import io.synod.LogOptions;
+import io.synod.MachineContext;
+import io.synod.MachineKind;
 import io.synod.ReplicatedStateMachine;
 import io.synod.Versioned;
+import io.synod.simulation.LogsSimulation;
 import io.synod.simulation.Seeds;
 import io.synod.simulation.Simulation;
 
@@ -94,15 +99,54 @@ final class IterationOrderTest
         }
     }
 
+    private abstract static class DrawKind implements MachineKind
+    {
+        @Override
+        public String name()
+        {
+            return "draw";
+        }
+
+        void run(final UnaryOperator<LogsSimulation> mode)
+        {
+            mode.apply(Simulation.ofLogs(this)).withoutFaults().log("a", LogOptions.defaults().withMachine(name()))
+                .atStart(host -> host.logs().log("a").submitAsync(new byte[1])).run(Seeds.of(1));
+        }
+    }
+
+    static final class UnorderedKind extends DrawKind
+    {
+        @Override
+        public ReplicatedStateMachine create(final MachineContext context)
+        {
+            return new MigratedDraw();
+        }
+    }
+
+    static final class SortedKind extends DrawKind
+    {
+        @Override
+        public ReplicatedStateMachine create(final MachineContext context)
+        {
+            return new SortedDraw();
+        }
+    }
+
     /** Returns the simulation's warnings. */
     private static List<String> run(final Supplier<? extends Draw> machines)
+    {
+        return warningsOf(
+            () -> Simulation.of(machines).clients(1, random -> new byte[1]).commands(3).run(Seeds.of(1)));
+    }
+
+    private static List<String> warningsOf(final Runnable simulation)
     {
         final List<String> warnings = new ArrayList<>();
         final Logger logger = Logger.getLogger(Simulation.class.getName());
         logger.setFilter(record -> !warnings.add(record.getMessage()));
         try
         {
-            Simulation.of(machines).clients(1, random -> new byte[1]).commands(3).run(Seeds.of(1));
+            simulation.run();
         }
         finally
         {
@@ -128,6 +172,16 @@ final class IterationOrderTest
     void aMigrationThatDependsOnTheOrderIsFound()
     {
         assertFound(MigratedDraw::new);
+    }
+
+    @Test
+    void aSimulationOfLogsChecksTheKindsOfTheApplication()
+    {
+        final String failure =
+            assertThrows(AssertionError.class, () -> new UnorderedKind().run(UnaryOperator.identity())).getMessage();
+
+        assertTrue(failure.contains("depends on the order of Set.of, Map.of"), failure);
+        assertEquals(List.of(), warningsOf(() -> new SortedKind().run(LogsSimulation::withoutConsensus)));
     }
 
     @Test

@@ -196,22 +196,29 @@ public final class LogsSimulation
     }
 
     /**
-     * Runs the given seeds, and stops at the first failure.
+     * Runs the given seeds, and stops at the first failure. It then repeats some commands of each of your kinds in a
+     * second JVM, to find state machines that depend on the order of {@code Set.of} or {@code Map.of}.
      *
      * @param seeds one for each run.
      * @throws AssertionError if a run fails. The message names the seed.
      */
     public void run(final Seeds seeds)
     {
+        final Map<String, MachineKind> running = new HashMap<>(kinds);
+        final List<RecordedKind> recorded =
+            kinds.values().stream().filter(RecordedKind::isOfApplication).map(RecordedKind::new).toList();
+        recorded.forEach(kind -> running.put(kind.name(), kind));
         seeds.stream().forEach(seed ->
         {
-            final Throwable failure = failureOf(seed);
+            final Throwable failure = failureOf(seed, running);
             if (failure != null)
             {
                 throw new AssertionError(
                     failure + "\nTo replay it: .trace(System.out::println).run(Seeds.of(" + seed + "))", failure);
             }
+            recorded.forEach(kind -> kind.onPassed(seed));
         });
+        recorded.forEach(RecordedKind::check);
     }
 
     /**
@@ -222,7 +229,7 @@ public final class LogsSimulation
      */
     public Optional<String> findFailure(final long seed)
     {
-        return Optional.ofNullable(failureOf(seed)).map(Throwable::toString);
+        return Optional.ofNullable(failureOf(seed, kinds)).map(Throwable::toString);
     }
 
     /** Returns how often each kind of fault has been injected, over all runs so far. */
@@ -231,7 +238,7 @@ public final class LogsSimulation
         return new TreeMap<>(faults);
     }
 
-    private Throwable failureOf(final long seed)
+    private Throwable failureOf(final long seed, final Map<String, MachineKind> running)
     {
         JvmFlag.check();
         int longest = hasConsensus ? FIRST_LONGEST : 0;
@@ -240,7 +247,7 @@ public final class LogsSimulation
             final List<String> injected = new ArrayList<>();
             final VirtualWorld world = new VirtualWorld(
                 seed, new VirtualWorld.Settings(hasFaults, programs.size(), longest), lines, injected::add);
-            runIn(world);
+            runIn(world, running);
             if (!(world.failure() instanceof LongCommand command))
             {
                 injected.forEach(kind -> faults.merge(kind, 1, Integer::sum));
@@ -251,13 +258,13 @@ public final class LogsSimulation
         }
     }
 
-    private void runIn(final VirtualWorld world)
+    private void runIn(final VirtualWorld world, final Map<String, MachineKind> running)
     {
         try
         {
             final int replicas = logs.values().stream().mapToInt(LogOptions::replicas).max().orElse(0);
             final SimulatedCatalog catalog =
-                hasConsensus ? new ConsensusCatalog(world, kinds, replicas) : new VirtualCatalog(world, kinds);
+                hasConsensus ? new ConsensusCatalog(world, running, replicas) : new VirtualCatalog(world, running);
             catalog.createAll(logs);
             final VirtualRun run = new VirtualRun(world, catalog);
             run.alone(first);

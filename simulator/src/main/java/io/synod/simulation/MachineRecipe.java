@@ -6,6 +6,7 @@ import java.lang.reflect.Constructor;
 import java.util.Optional;
 import java.util.function.Supplier;
 
+import io.synod.MachineKind;
 import io.synod.ReplicatedStateMachine;
 import io.synod.support.ServiceBuild;
 
@@ -38,10 +39,26 @@ record MachineRecipe(Class<?> type, Supplier<? extends ReplicatedStateMachine> f
         {
             return Optional.of(new MachineRecipe(machines.getClass().getNestHost(), machines, false));
         }
+        return isComposite(type) || !isConstructible(type) ? Optional.empty() :
+            Optional.of(new MachineRecipe(type, (Factory)() -> (ReplicatedStateMachine)construct(type), false));
+    }
+
+    /** Creates the kind by the same rules as a raw state machine, and lets it create a replica's state machine. */
+    static Optional<MachineRecipe> ofKind(final MachineKind kind, final LoneContext context)
+    {
+        final Class<?> type = kind.getClass();
+        if (kind instanceof Serializable)
+        {
+            return Optional.of(new MachineRecipe(type, (Factory)() -> kind.create(context), false));
+        }
+        return !isConstructible(type) ? Optional.empty() :
+            Optional.of(new MachineRecipe(type, (Factory)() -> ((MachineKind)construct(type)).create(context), false));
+    }
+
+    private static boolean isConstructible(final Class<?> type)
+    {
         final Constructor<?>[] constructors = type.getDeclaredConstructors();
-        return type.isHidden() || isComposite(type) || constructors.length != 1 ||
-            constructors[0].getParameterCount() != 0 ?
-            Optional.empty() : Optional.of(new MachineRecipe(type, (Factory)() -> construct(type), false));
+        return !type.isHidden() && constructors.length == 1 && constructors[0].getParameterCount() == 0;
     }
 
     /** Whether the factory adds the application's state machines to this one. Its module is not a dependency. */
@@ -50,13 +67,13 @@ record MachineRecipe(Class<?> type, Supplier<? extends ReplicatedStateMachine> f
         return type.getName().equals("io.synod.machines.StateMachines");
     }
 
-    private static ReplicatedStateMachine construct(final Class<?> type)
+    private static Object construct(final Class<?> type)
     {
         try
         {
             final Constructor<?> constructor = type.getDeclaredConstructor();
             constructor.setAccessible(true);
-            return (ReplicatedStateMachine)constructor.newInstance();
+            return constructor.newInstance();
         }
         catch (final ReflectiveOperationException ex)
         {

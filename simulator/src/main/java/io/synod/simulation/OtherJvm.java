@@ -31,6 +31,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.Versioned;
+import io.synod.machine.MachineVersions;
+import io.synod.protocol.VersionDescriptor;
 
 /**
  * Finds a state machine that depends on the order of {@code Set.of} or {@code Map.of}. All members of a simulation
@@ -40,7 +42,7 @@ final class OtherJvm
 {
     private static final System.Logger LOG = System.getLogger(Simulation.class.getName());
     private static final int MAX_LOGS = 5;
-    private static final int MAX_STEPS = 1000;
+    static final int MAX_STEPS = 1000;
     private static final long TIMEOUT_SECONDS = 300;
 
     /** A serializable {@link Event}, and the queries that follow it. */
@@ -154,6 +156,34 @@ final class OtherJvm
                 .filter(i -> !isService() || (run.event(i).activation() == null && !run.event(i).isRestored()))
                 .mapToObj(i -> Step.of(run.event(i), run.sequenceAt(i + 1), queries.getOrDefault(i + 1, List.of())))
                 .toList());
+        }
+    }
+
+    /** Keeps the events that a replica has applied since the start of its log, in a run that has passed. */
+    synchronized void add(final long seed, final ReplicatedStateMachine machine, final List<Event> events)
+    {
+        if (logs.size() < MAX_LOGS)
+        {
+            sample = machine;
+            final Stream<Event> activations = isService() ? Stream.empty() :
+                new MachineVersions(machine).versioned().stream().map(part -> Event.ofActivation(
+                part.key(), part.supported(), VersionDescriptor.schema(part.activation(), 0), 1));
+            logs.put(seed, Stream.concat(activations, events.stream())
+                .map(event -> Step.of(event, event.sequence(), List.of())).toList());
+        }
+    }
+
+    /** As {@link #check()}, for the state machines of a kind. The recipe is empty if another JVM cannot create it. */
+    synchronized void checkKind(final Optional<MachineRecipe> recipe)
+    {
+        if (isService())
+        {
+            check();
+        }
+        else if (!logs.isEmpty())
+        {
+            recipe.ifPresentOrElse(this::check, () -> onUnchecked("another JVM cannot create its kind. Give the " +
+                "kind's class only a constructor without arguments, or make it Serializable"));
         }
     }
 
