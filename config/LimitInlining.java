@@ -11,6 +11,7 @@ import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 
 /**
  * A build step that keeps HotSpot's C2 from inlining all but the small methods in a directory of classes. It appends
@@ -25,6 +26,7 @@ public final class LimitInlining extends ClassVisitor
     /** The default of {@code FreqInlineSize}: C2 inlines no longer method. */
     private static final int INLINED_LENGTH = 325;
 
+    private String className;
     private boolean isChanged;
 
     private LimitInlining(final ClassWriter writer)
@@ -52,19 +54,55 @@ public final class LimitInlining extends ClassVisitor
     }
 
     @Override
+    public void visit(
+        final int version,
+        final int access,
+        final String name,
+        final String signature,
+        final String superName,
+        final String[] interfaces)
+    {
+        className = name;
+        super.visit(version, access, name, signature, superName, interfaces);
+    }
+
+    @Override
     public MethodVisitor visitMethod(
         final int access, final String name, final String descriptor, final String signature, final String[] thrown)
     {
         final MethodVisitor method = super.visitMethod(access, name, descriptor, signature, thrown);
         // An allocation can be eliminated only if its constructor is inlined.
-        return name.startsWith("<") ? method : new Padding(method);
+        return name.startsWith("<") ? method : new Padding(method, argumentsOf(access, descriptor));
+    }
+
+    /** The local variables at the start of a method, as a frame lists them. */
+    private Object[] argumentsOf(final int access, final String descriptor)
+    {
+        final Stream<Object> receiver = (access & Opcodes.ACC_STATIC) == 0 ? Stream.of(className) : Stream.empty();
+        return Stream.concat(receiver, Stream.of(Type.getArgumentTypes(descriptor)).map(LimitInlining::frameTypeOf))
+            .toArray();
+    }
+
+    private static Object frameTypeOf(final Type type)
+    {
+        return switch (type.getSort())
+        {
+            case Type.OBJECT, Type.ARRAY -> type.getInternalName();
+            case Type.LONG -> Opcodes.LONG;
+            case Type.FLOAT -> Opcodes.FLOAT;
+            case Type.DOUBLE -> Opcodes.DOUBLE;
+            default -> Opcodes.INTEGER;
+        };
     }
 
     private final class Padding extends MethodVisitor
     {
-        private Padding(final MethodVisitor next)
+        private final Object[] arguments;
+
+        private Padding(final MethodVisitor next, final Object[] arguments)
         {
             super(Opcodes.ASM9, next);
+            this.arguments = arguments;
         }
 
         @Override
@@ -78,7 +116,8 @@ public final class LimitInlining extends ClassVisitor
                 return;
             }
             // The verifier checks unreachable code too. It needs a frame, and an instruction that leaves the method.
-            visitFrame(Opcodes.F_FULL, 0, null, 1, new Object[]{"java/lang/Throwable"});
+            // Agents that use Byte Buddy's Advice may reject a frame that lacks the arguments.
+            visitFrame(Opcodes.F_FULL, arguments.length, arguments, 1, new Object[]{"java/lang/Throwable"});
             for (int length = end.getOffset(); length < INLINED_LENGTH; length++)
             {
                 visitInsn(Opcodes.NOP);
