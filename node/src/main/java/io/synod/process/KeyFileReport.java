@@ -10,10 +10,11 @@ import io.synod.transport.aeron.KeyFileState;
 import io.synod.transport.client.AlarmKind;
 import io.synod.transport.keys.Keys;
 
-/** Publishes the state of the key file as a metric and alarms, and logs each reload. */
+/** Publishes the state of the key file or secret as a metric and alarms, and logs each reload. */
 final class KeyFileReport implements Runnable
 {
     private final Supplier<KeyFileState> states;
+    private final String source;
     private final boolean servesNetwork;
     private final MemberMetrics metrics;
     private final Consumer<String> log;
@@ -21,11 +22,13 @@ final class KeyFileReport implements Runnable
 
     KeyFileReport(
         final Supplier<KeyFileState> states,
+        final String source,
         final boolean servesNetwork,
         final MemberMetrics metrics,
         final Consumer<String> log)
     {
         this.states = states;
+        this.source = source;
         this.servesNetwork = servesNetwork;
         this.metrics = metrics;
         this.log = log;
@@ -42,14 +45,14 @@ final class KeyFileReport implements Runnable
         if (reported == null || !state.keys().equals(reported.keys()))
         {
             final long fingerprint = state.keys().fingerprint();
-            log.accept((reported == null ? "loaded" : "reloaded") + " the key file, fingerprint " +
+            log.accept((reported == null ? "loaded" : "reloaded") + " " + source + ", fingerprint " +
                 Keys.fingerprintText(fingerprint) +
                 (fingerprint == metrics.get(Metric.KEYS_FINGERPRINT) ? " (unchanged)" : ": " + state.keys()));
             metrics.set(Metric.KEYS_FINGERPRINT, fingerprint);
         }
         metrics.alarms().set(AlarmKind.KEY_FILE, state.problem());
         metrics.alarms().set(AlarmKind.OPEN,
-            servesNetwork && state.keys().isOpen() ? "its key file or secret has the entry 'open'" : null);
+            servesNetwork && state.keys().isOpen() ? source + " has the entry 'open'" : null);
         reported = state;
     }
 }

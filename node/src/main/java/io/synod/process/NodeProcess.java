@@ -156,8 +156,9 @@ public final class NodeProcess implements AutoCloseable
             new ClockReport(clock, SystemNanoClock.INSTANCE, member.metrics(), text -> log.write(Level.WARNING, text)));
         if (driver.keyFile() != null)
         {
-            final KeyFileReport keyFile =
-                new KeyFileReport(driver::keyFile, servesNetwork, metrics, event -> log.write(Level.INFO, event));
+            final KeyFileReport keyFile = new KeyFileReport(driver::keyFile,
+                config.member().transport().keys().isEmpty() ? "the secret" : "the key file", servesNetwork, metrics,
+                event -> log.write(Level.INFO, event));
             keyFile.run();
             observer.onTick(keyFile);
             observer.onTick(() ->

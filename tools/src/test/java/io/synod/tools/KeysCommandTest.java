@@ -4,6 +4,7 @@ package io.synod.tools;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import org.junit.jupiter.api.Tag;
@@ -15,10 +16,12 @@ import io.synod.Subscription;
 import io.synod.node.NodeConfig;
 import io.synod.node.NodeSetup;
 import io.synod.node.SynodNode;
+import io.synod.testkit.JavaProcess;
 import io.synod.tools.Processes.Run;
 import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.PageToken;
 import io.synod.transport.keys.SaslLogin;
+import io.synod.transport.keys.SecretText;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -46,6 +49,22 @@ final class KeysCommandTest
     {
         assertEquals(2, run.exitCode(), run.toString());
         assertTrue(run.toString().contains(part), run.toString());
+    }
+
+    @Test
+    void aKeyFileIsMadeFromTheSecretInTheEnvironmentButNotOnTheCommandLine() throws Exception
+    {
+        final String secret = "51e7a0c93d6b48f2a7c05d19e3f86b24";
+        final Path file = directory.resolve("cluster.keys");
+        final ProcessBuilder command =
+            JavaProcess.small(List.of(), SynodCommand.class, "keys", "new", "--from-secret", file.toString());
+        command.environment().put("SYNOD_SECRET", secret);
+
+        assertFalse(JavaProcess.outputOf(command).contains(secret));
+
+        assertEquals(SecretText.parse(secret).fingerprint(), KeyFile.read(file).fingerprint());
+        assertRefusal("other users can see a command line",
+            Processes.synod("status", "--members", "0=127.0.0.1:1", "--set", "secret=" + secret));
     }
 
     @Test

@@ -11,13 +11,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
-import org.agrona.IoUtil;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import io.synod.options.OptionValues;
 import io.synod.processes.FreePorts;
 import io.synod.protocol.ConfigException;
+import io.synod.support.FileTrees;
 import io.synod.tools.cli.ClusterOptions;
 import io.synod.tools.cli.GatewayOptions;
 import io.synod.tools.cli.Mistakes;
@@ -263,10 +263,9 @@ public abstract class GatewayCommand extends ToolCommand implements ServiceComma
         @Override
         public void onStopped()
         {
-            if (temporary != null)
+            if (temporary != null && !FileTrees.tryDelete(temporary))
             {
-                IoUtil.delete(temporary.toFile(), ex ->
-                    System.err.println(name() + ": " + temporary + " could not be deleted: " + ex.getMessage()));
+                System.err.println(name() + ": " + temporary + " could not be deleted");
             }
         }
     }
