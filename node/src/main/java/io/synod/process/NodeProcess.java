@@ -150,6 +150,8 @@ public final class NodeProcess implements AutoCloseable
         scan = new DiskScan(config.scan(), memberId, member, manager, errorLog::record);
         observer = newObserver(servesNetwork);
         observer.onTick(core::tick);
+        observer.onTick(() ->
+            streams.clients.allowMembers(manager == null ? 0 : MemberSet.size(member.metrics().get(Metric.MEMBERS))));
         observer.onTick(() -> member.metrics().alarms()
             .set(AlarmKind.OLD_READER, streams.clients.oldReaders.recentRefusal(System.nanoTime())));
         observer.onTick(

@@ -30,10 +30,18 @@ public final class NodeClients
     private int connections;
     private long refusalsNs = Long.MIN_VALUE / 2;
     private int refusals;
+    private volatile int memberClients;
+
+    /** Raises the limit by the members, which are each other's clients for the catalog. Any thread may call this. */
+    public void allowMembers(final int count)
+    {
+        memberClients = count;
+    }
 
     boolean hasCapacity(final String client, final int maxClients)
     {
-        return connections < MAX_CONNECTIONS && (clients.size() < maxClients || clients.containsKey(client));
+        return connections < MAX_CONNECTIONS &&
+            (clients.size() < maxClients + memberClients || clients.containsKey(client));
     }
 
     void add(final String client)

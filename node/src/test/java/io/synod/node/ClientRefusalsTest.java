@@ -99,6 +99,14 @@ final class ClientRefusalsTest
         assertNextIsRefused(Appender.CONNECTION_LIMIT, "maxConnections");
     }
 
+    @Test
+    void theMembersOwnConnectionToTheCatalogTakesNoClientsPlace() throws InterruptedException
+    {
+        node = SynodNode.builder(NodeSetup.of(config().withMaxConnections(1))).option("namedLogs", "true").start();
+        node.logs().list("").join();
+        assertNextIsRefused(Appender.CONNECTION_LIMIT, "maxConnections");
+    }
+
     private void launchWithOneSession()
     {
         final Limits limits = config().limits();
