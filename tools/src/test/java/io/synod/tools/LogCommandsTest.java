@@ -141,7 +141,7 @@ final class LogCommandsTest
 
         final Path lines = Files.write(directory.resolve("lines"), List.of("pear", "plum"));
         synod(0, "append --log orders --file " + lines);
-        assertHolds(synod(0, "tail --log orders --name audit"), "plum");
+        assertHolds(synod(0, "tail --log orders --name audit --move"), "plum");
         assertEquals("", synod(0, "tail"));
         assertHolds(synod(0, "subscriptions --log orders"), "audit");
         assertHolds(synod(0, "subscriptions"), "there are no named subscriptions");

@@ -50,12 +50,13 @@ final class TailStartsTest
             assertEquals(List.of("b", "c"), tail(2, "--since", second, "--limit", "2"));
             assertEquals(List.of(), tail(2, "--since", "2999-01-01T00:00:00Z"));
 
-            assertEquals(List.of("b"), tail(2, "--name", "audit", "--since", second, "--limit", "1"));
-            assertEquals(List.of("c"), tail(2, "--name", "audit", "--since", second, "--limit", "1", "--follow"));
-            assertEquals(List.of("e"), tail(2, "--name", "audit", "--from", "5"));
-            assertEquals(List.of(), tail(2, "--name", "audit"));
+            assertEquals(List.of("b"), tail(2, "--name", "audit", "--move", "--since", second, "--limit", "1"));
+            assertEquals(
+                List.of("c"), tail(2, "--name", "audit", "--move", "--since", second, "--limit", "1", "--follow"));
+            assertEquals(List.of("e"), tail(2, "--name", "audit", "--move", "--from", "5"));
+            assertEquals(List.of(), tail(2, "--name", "audit", "--move"));
             node.append("f", Codec.utf8()).get();
-            assertEquals(List.of("f"), tail(2, "--name", "audit"));
+            assertEquals(List.of("f"), tail(2, "--name", "audit", "--move"));
         }
     }
 }

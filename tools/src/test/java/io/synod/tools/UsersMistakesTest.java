@@ -88,6 +88,7 @@ final class UsersMistakesTest
         assertRefusal("'noon' must be a time with a zone", "tail", "--members", MEMBERS, "--since", "noon");
         assertRefusal("--from and --since both", "tail", "--members", MEMBERS, "--since", "1m", "--from", "3");
         assertRefusal("--name must have 1 to 64", "tail", "--members", MEMBERS, "--name", "a b");
+        assertRefusal("would miss the printed commands. Add --move", "tail", "--members", MEMBERS, "--name", "billing");
         assertRefusal("--from=0 must be at least 1", "tail", "--members", MEMBERS, "--from", "0");
         assertRefusal("--from=last must be the sequence of a command, or first", "tail", "--members", MEMBERS,
             "--from", "last");

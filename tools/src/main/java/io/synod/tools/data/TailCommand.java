@@ -48,7 +48,7 @@ import io.synod.topics.format.TopicLogs;
         "  M=0=127.0.0.1:20110,1=127.0.0.1:20120,2=127.0.0.1:20130",
         "  synod tail --from 100 --limit 10 --members $M",
         "  synod tail --since 10m --follow --members $M",
-        "  synod tail --name audit --members $M",
+        "  synod tail --name audit --move --members $M",
         "",
         "Exit codes: 0 all commands were printed; 1 the members stopped responding, the next command was " +
             "truncated, or the cluster could not find or save the position; 2 usage error; 3 no member responds."
@@ -80,10 +80,13 @@ public final class TailCommand extends ClientCommand
     @Option(
         names = "--name",
         paramLabel = "NAME",
-        description = "Resumes where the named subscription stopped, and saves its position. --since applies only " +
-            "to a new name; --from can also skip forward. The name holds back truncation until you remove it with " +
-            "'synod subscriptions remove'.")
+        description = "With --move: resumes where the named subscription stopped, and saves its position. --since " +
+            "applies only to a new name; --from can also skip forward. The name holds back truncation until you " +
+            "remove it with 'synod subscriptions remove'.")
     private String name;
+
+    @Option(names = "--move", description = "Confirms that --name moves the subscription's position.")
+    private boolean mayMove;
 
     @Option(names = "--follow", description = "Keeps printing new commands until you press Ctrl-C.")
     private boolean isFollowing;
@@ -118,11 +121,7 @@ public final class TailCommand extends ClientCommand
         {
             throw mistake("--from and --since both set the start: use one of them");
         }
-        if (name != null && !name.matches("[!-~]{1," + SubscriptionDescriptor.MAX_NAME_LENGTH + "}"))
-        {
-            throw mistake("--name must have 1 to " + SubscriptionDescriptor.MAX_NAME_LENGTH +
-                " printable ASCII characters and no spaces");
-        }
+        checkName();
         if (patterns != null)
         {
             checkPatterns();
@@ -142,6 +141,21 @@ public final class TailCommand extends ClientCommand
                 TimeoutDiagnosis.probe(config).cause().ifPresent(this::printError);
             }
             return exitCode;
+        }
+    }
+
+    private void checkName()
+    {
+        if (name != null && !name.matches("[!-~]{1," + SubscriptionDescriptor.MAX_NAME_LENGTH + "}"))
+        {
+            throw mistake("--name must have 1 to " + SubscriptionDescriptor.MAX_NAME_LENGTH +
+                " printable ASCII characters and no spaces");
+        }
+        if (mayMove != (name != null))
+        {
+            throw mistake(mayMove ? "--move needs --name" : "--name moves the subscription's position, so an " +
+                "application with that name would miss the printed commands. Add --move to accept that. To only " +
+                "look, use --from with the position that 'synod subscriptions' shows");
         }
     }
 
