@@ -25,6 +25,7 @@ import io.synod.client.futures.Request;
 import io.synod.client.futures.RequestQueue;
 import io.synod.client.logs.LogAccess;
 import io.synod.client.logs.Starts;
+import io.synod.spi.CommandTracker;
 import io.synod.support.SubjectFilter;
 import io.synod.transport.keys.Party.Right;
 
@@ -64,6 +65,18 @@ public abstract class FutureLog implements OrderedLog
     public static OrderedLog filteredLike(final FutureLog view, final OrderedLog log)
     {
         return view instanceof FilteredLog filtered ? log.filter(filtered.patterns()) : log;
+    }
+
+    /**
+     * Returns the tracker for commands that a layer above a log encodes or queues.
+     *
+     * @hidden
+     */
+    @SuppressWarnings({"InvalidBlockTag", "exports"})
+    @Internal
+    public static CommandTracker trackerOf(final OrderedLog log)
+    {
+        return log instanceof FutureLog real ? real.futures().tracker() : CommandTracker.NONE;
     }
 
     LogFutures futures()

@@ -4,6 +4,7 @@ package io.synod.messaging;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import io.synod.Consistency;
 import io.synod.LogInfo;
@@ -13,6 +14,7 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.failure.SynodFailure;
 import io.synod.messaging.codec.FieldReader;
+import io.synod.node.FutureLog;
 import io.synod.support.FieldWriter;
 
 /**
@@ -34,6 +36,13 @@ final class AppenderLink
         this.logs = logs;
         this.info = info;
         this.log = log;
+    }
+
+    /** Treats a task of several requests as one command of the log, which {@code close} waits for. */
+    <T> CompletableFuture<T> track(final Supplier<CompletableFuture<T>> task)
+    {
+        final OrderedLog known = log;
+        return known == null ? task.get() : FutureLog.trackerOf(known).track(task);
     }
 
     /** Sends a request, and retries it if a drop or a restore has kept it from taking effect. */

@@ -155,6 +155,11 @@ public final class AtomicAppender
      */
     public CompletableFuture<Boolean> append(final AtomicBatch batch)
     {
+        return link.track(() -> resolveAndSubmit(batch));
+    }
+
+    private CompletableFuture<Boolean> resolveAndSubmit(final AtomicBatch batch)
+    {
         if (batch.bareSequences.isEmpty())
         {
             return submit(batch.toBytes(), batch.targets());

@@ -43,7 +43,7 @@ final class CompressedSends
         final OrderedLog log = topic.partitionLog(partition);
         return new PartitionBatches(
             commands -> commands.size() == 1 ? log.appendAsync(commands.get(0)) : log.appendAllAsync(commands),
-            this::currentCodec, topic.known().mayBlock() ? MEMORY.get() : null);
+            this::currentCodec, topic.trackerOf(partition), topic.known().mayBlock() ? MEMORY.get() : null);
     }
 
     private BatchCodec currentCodec()

@@ -6,13 +6,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.spi.CommandTracker;
 import io.synod.support.Causes;
 import io.synod.topics.PartitionProducers.Partition;
 import io.synod.topics.format.ProducerMark;
@@ -29,9 +29,10 @@ import io.synod.topics.format.RecordFormat;
  * unused for 366 days.
  * <p>
  * <b>Failures.</b> The producer resends automatically after a failover. If the codec fails, the future fails with
- * {@link IllegalArgumentException}, and nothing is sent. Any other failure ends the producer: all later sends fail too.
- * Close it, open a new producer with the same name, and resend. The reason {@link Reason#PRODUCER_FENCED} means that
- * another instance has opened the name.
+ * {@link IllegalArgumentException}, and nothing is sent; the thread's later sends fail too, until the application has
+ * read one of their futures. Any other failure ends the producer: all later sends fail too. Close it, open a new
+ * producer with the same name, and resend. The reason {@link Reason#PRODUCER_FENCED} means that another instance has
+ * opened the name.
  * <p>
  * Any thread may call these methods, but the calls must be made in ascending order of the numbers. Timeouts and
  * callbacks are as for {@link Producer}.
@@ -43,6 +44,8 @@ public final class NumberedProducer<T> implements AutoCloseable
     private final Topic topic;
     private final Producer<T> encoder;
     private final PartitionProducers partitions;
+    /** Tracks the records that never reach a partition. */
+    private final CommandTracker unsent;
     private final AtomicReference<SynodException> failure = new AtomicReference<>();
     /** Guards the fields below, and the order of the appends. */
     private final ReentrantLock lock = new ReentrantLock();
@@ -55,6 +58,7 @@ public final class NumberedProducer<T> implements AutoCloseable
         this.topic = topic;
         this.encoder = encoder;
         this.partitions = partitions;
+        unsent = topic.trackerOf(0);
         highest = partitions.all().stream().map(Partition::found).max(Comparator.comparingLong(ProducerMark::number))
             .orElseThrow();
     }
@@ -111,7 +115,12 @@ public final class NumberedProducer<T> implements AutoCloseable
                 throw new IllegalArgumentException("number=" + number + " must be above " + lastNumber + ", with at " +
                     "most 18 digits: the numbers of an open producer must rise");
             }
-            return failure.get() != null ? CompletableFuture.failedFuture(failure.get()) : sendInOrder(number, records);
+            if (failure.get() != null)
+            {
+                return CompletableFuture.failedFuture(failure.get());
+            }
+            final Optional<CompletableFuture<Optional<RecordId>>> refused = unsent.refuseAfterGap();
+            return refused.isPresent() ? refused.get() : sendInOrder(number, records);
         }
         finally
         {
@@ -131,18 +140,19 @@ public final class NumberedProducer<T> implements AutoCloseable
             final boolean isDuplicate = number < mark.since() || number <= target.found().number();
             final CompletableFuture<Optional<RecordId>> sent = isDuplicate ?
                 CompletableFuture.completedFuture(Optional.empty()) :
-                target.append(commandsOf(records, mark)).handle((first, ex) -> idOf(partition, first, ex));
+                CommandTracker.translate(target.append(commandsOf(records, mark)),
+                first -> Optional.of(new RecordId(partition, first)), this::fail);
             lastNumber = number;
             highest = number > highest.number() ? mark : highest;
             return sent;
         }
         catch (final IllegalArgumentException ex)
         {
-            return Producer.unencoded(ex);
+            return Producer.unencoded(unsent, ex);
         }
         catch (final SynodException ex)
         {
-            return CompletableFuture.failedFuture(fail(ex));
+            return unsent.refuse((RuntimeException)fail(ex));
         }
     }
 
@@ -210,15 +220,6 @@ public final class NumberedProducer<T> implements AutoCloseable
         return commands;
     }
 
-    private Optional<RecordId> idOf(final int partition, final Long sequence, final Throwable thrown)
-    {
-        if (thrown != null)
-        {
-            throw new CompletionException(fail(thrown));
-        }
-        return Optional.of(new RecordId(partition, sequence));
-    }
-
     /** Makes later sends fail, and returns the exception for this one. */
     private Throwable fail(final Throwable thrown)
     {
@@ -228,7 +229,12 @@ public final class NumberedProducer<T> implements AutoCloseable
         return explained;
     }
 
-    /** Releases the connections, without waiting. Unacknowledged records fail, and may or may not be in the topic. */
+    /**
+     * Waits for the queued records as {@link io.synod.OrderedLog#close} does, and releases the connections.
+     *
+     * @throws SynodException if records were not stored, unless the application learns of that from their futures. The
+     *     producer is closed nevertheless.
+     */
     @Override
     public void close()
     {

@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -19,6 +20,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.OrderedLog;
 import io.synod.failure.Reason;
+import io.synod.spi.CommandTracker;
 import io.synod.support.ByteBudget;
 import io.synod.support.Causes;
 import io.synod.support.Daemon;
@@ -41,12 +43,13 @@ final class PartitionBatches
     private static final Executor LATER = CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS);
 
     /** The commands of one call, which must stay in one append. */
-    private record Send(List<byte[]> commands, long bytes, CompletableFuture<Long> sequence)
+    private record Send(List<byte[]> commands, long bytes, CommandTracker.Held<Long> held)
     {
     }
 
     private final Function<List<byte[]>, CompletableFuture<Long>> log;
     private final Supplier<BatchCodec> codec;
+    private final CommandTracker tracker;
     /** Counts the commands that are waiting or in flight. Null in a simulation. */
     private final ByteBudget.Share memory;
     private final Deque<Send> waiting = new ArrayDeque<>();
@@ -62,15 +65,17 @@ final class PartitionBatches
      *
      * @param log      appends commands atomically, as {@link OrderedLog#appendAllAsync} does.
      * @param codec    returns the current codec, or null while the topic stores single records.
+     * @param tracker  of the same log.
      * @param budget   limits this queue together with others. Null in a simulation: the queue is then unbounded, and an
      *                 append without capacity fails.
      */
     PartitionBatches(
         final Function<List<byte[]>, CompletableFuture<Long>> log, final Supplier<BatchCodec> codec,
-        final ByteBudget budget)
+        final CommandTracker tracker, final ByteBudget budget)
     {
         this.log = log;
         this.codec = codec;
+        this.tracker = tracker;
         memory = budget == null ? null : budget.newShare();
     }
 
@@ -82,12 +87,23 @@ final class PartitionBatches
     /** Returns the sequence of the first command. Blocks while too many commands are waiting. */
     CompletableFuture<Long> add(final List<byte[]> commands) throws InterruptedException
     {
-        final Send send = new Send(commands, bytesOf(commands), new CompletableFuture<>());
-        if (admit(send) && sendWaiting())
+        final Send send = new Send(commands, bytesOf(commands), tracker.hold());
+        final boolean mustSend;
+        try
         {
-            completeFutures();
+            mustSend = admit(send);
         }
-        return send.sequence;
+        catch (final InterruptedException ex)
+        {
+            // The caller learns that from the exception.
+            send.held.settle(null, null).run();
+            throw ex;
+        }
+        if (mustSend)
+        {
+            resume();
+        }
+        return send.held.future();
     }
 
     private static long bytesOf(final List<byte[]> commands)
@@ -147,29 +163,31 @@ final class PartitionBatches
         long bytes = 0;
         while (!waiting.isEmpty() && (taken.isEmpty() || bytes + waiting.peek().bytes <= batchBytes))
         {
-            bytes += waiting.peek().bytes;
-            taken.add(waiting.remove());
+            final Send send = waiting.remove();
+            waitingBytes -= send.bytes;
+            final Optional<RuntimeException> obstacle = send.held.obstacle();
+            if (obstacle.isPresent())
+            {
+                settle(send, 0, obstacle.get());
+            }
+            else
+            {
+                bytes += send.bytes;
+                taken.add(send);
+            }
         }
-        waitingBytes -= bytes;
         isSending = !taken.isEmpty();
         notifyAll();
         return taken;
     }
 
-    /** Returns whether an append has ended at once. */
-    private boolean sendWaiting()
-    {
-        boolean hasEnded = false;
-        for (List<Send> sends = take(); !sends.isEmpty() && send(sends); sends = take())
-        {
-            hasEnded = true;
-        }
-        return hasEnded;
-    }
-
     private void resume()
     {
-        sendWaiting();
+        List<Send> sends = take();
+        while (!sends.isEmpty() && send(sends))
+        {
+            sends = take();
+        }
         completeFutures();
     }
 
@@ -215,13 +233,16 @@ final class PartitionBatches
         long next = failure == null ? first : 0;
         for (final Send send : sends)
         {
-            final long sequence = next;
-            results.add(failure == null ?
-                () -> send.sequence.complete(sequence) : () -> send.sequence.completeExceptionally(failure));
+            settle(send, next, failure);
             next += send.commands.size();
-            release(send);
         }
         return true;
+    }
+
+    private void settle(final Send send, final long sequence, final Throwable failure)
+    {
+        results.add(send.held.settle(sequence, failure));
+        release(send);
     }
 
     /** Returns the commands of a batch, or the single records if a batch is longer, or cannot hold them. */

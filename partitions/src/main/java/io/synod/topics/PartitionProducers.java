@@ -13,6 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 
+import org.agrona.CloseHelper;
+
 import io.synod.CommandHandler;
 import io.synod.LogProducer;
 import io.synod.LogTruncatedException;
@@ -38,6 +40,7 @@ final class PartitionProducers
 {
     /** A long expiry, so that an idle partition does not forget the producer while other partitions are in use. */
     private static final ProducerOptions OPTIONS = ProducerOptions.defaults().withExpiry(Duration.ofDays(366));
+    private static final long CLOSE_NS = TimeUnit.SECONDS.toNanos(30);
 
     /**
      * The producer of one partition. The log requires consecutive command numbers, so this class counts the commands
@@ -45,10 +48,10 @@ final class PartitionProducers
      */
     static final class Partition
     {
-        private LogProducer producer;
+        private volatile LogProducer producer;
         private long commands;
         private ProducerMark found = ProducerMark.NONE;
-        private CompletableFuture<Long> last = CompletableFuture.completedFuture(0L);
+        private volatile CompletableFuture<Long> last = CompletableFuture.completedFuture(0L);
 
         /** The {@code synod.number} header of the last record that an earlier instance stored in this partition. */
         ProducerMark found()
@@ -73,7 +76,7 @@ final class PartitionProducers
 
     private final Topic topic;
     private final String name;
-    private final List<Partition> partitions = new ArrayList<>();
+    private final List<Partition> partitions = new CopyOnWriteArrayList<>();
     private final List<CompletableFuture<LogProducer>> openings = new CopyOnWriteArrayList<>();
     private volatile boolean isClosed;
 
@@ -118,7 +121,7 @@ final class PartitionProducers
         openings.add(opening);
         if (isClosed)
         {
-            close();
+            abort();
         }
         return opening;
     }
@@ -243,13 +246,34 @@ final class PartitionProducers
         return "open the producer '" + name + "' of the " + topic;
     }
 
+    /** Waits for each partition in turn. All keep sending meanwhile, so one deadline is enough for them. */
     void close()
     {
         isClosed = true;
+        final long startNs = System.nanoTime();
+        final List<AutoCloseable> steps = new ArrayList<>();
+        for (final Partition partition : partitions)
+        {
+            steps.add(() ->
+            {
+                if (System.nanoTime() - startNs > CLOSE_NS && !partition.last.isDone())
+                {
+                    throw SynodException.unsafeToRetry(Reason.UNKNOWN_OUTCOME, "close could not store all records " +
+                        "of the producer '" + name + "' in time: open it again, and resend them", null);
+                }
+                partition.producer.close();
+            });
+        }
+        steps.add(this::abort);
+        CloseHelper.closeAll(steps);
+    }
+
+    private void abort()
+    {
         for (final CompletableFuture<LogProducer> opening : openings)
         {
             opening.completeExceptionally(new SynodException(Reason.CLOSED, "the producer was closed"));
-            final Future<?> unused = opening.thenAccept(LogProducer::close);
+            final Future<?> unused = opening.thenAccept(LogProducer::abort);
         }
     }
 }

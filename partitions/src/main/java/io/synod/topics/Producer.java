@@ -4,16 +4,18 @@ package io.synod.topics;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 import io.synod.Codec;
 import io.synod.OrderedLog;
 import io.synod.SynodException;
-import io.synod.support.Causes;
+import io.synod.node.FutureLog;
+import io.synod.spi.CommandTracker;
 import io.synod.topics.format.BatchCodec;
 import io.synod.topics.format.RecordFormat;
 
@@ -25,9 +27,10 @@ import io.synod.topics.format.RecordFormat;
  * are distributed round-robin. A record is stored once, even if a failover makes the client resend it. When {@linkplain
  * Topics#increasePartitions partitions are added}, most keys move to another partition.
  * <p>
- * <b>Failures, timeouts and callbacks</b> are as for {@link OrderedLog#append(byte[])}. A failed record does not
- * cancel later ones. If the codec fails, or a record for a compacted topic has no key, nothing is sent, and the future
- * fails with {@link IllegalArgumentException}.
+ * <b>Failures, timeouts and callbacks</b> are as for {@link OrderedLog#append(byte[])}. So if a record fails, the
+ * thread's later records for that partition fail too, until the application has read one of their futures; and closing
+ * the client waits for the queued records, and reports those that it could not store. If the codec fails, or a record
+ * for a compacted topic has no key, nothing is sent, and the future fails with {@link IllegalArgumentException}.
  *
  * @param <T> the type of the values.
  */
@@ -101,7 +104,7 @@ public final class Producer<T>
     public CompletableFuture<RecordId> sendBinary(final byte[] key, final T value, final Map<String, String> headers)
         throws InterruptedException
     {
-        return send(() -> encodeBinary(key, value, headers));
+        return send(() -> encodeBinary(key, value, headers), () -> partitionOfUnsent(key, OptionalInt.empty()));
     }
 
     /**
@@ -111,10 +114,11 @@ public final class Producer<T>
      */
     public CompletableFuture<RecordId> send(final ProducerRecord<T> record) throws InterruptedException
     {
-        return send(() -> encode(record));
+        return send(() -> encode(record), () -> partitionOfUnsent(record.key(), record.partition()));
     }
 
-    private CompletableFuture<RecordId> send(final Supplier<EncodedRecord> encoder) throws InterruptedException
+    private CompletableFuture<RecordId> send(final Supplier<EncodedRecord> encoder, final IntSupplier unsentPartition)
+        throws InterruptedException
     {
         final EncodedRecord record;
         try
@@ -123,24 +127,44 @@ public final class Producer<T>
         }
         catch (final IllegalArgumentException ex)
         {
-            return unencoded(ex);
+            return unencoded(topic.trackerOf(unsentPartition.getAsInt()), ex);
         }
         catch (final SynodException ex)
         {
-            return CompletableFuture.failedFuture(topic.explained(ex));
+            return topic.trackerOf(unsentPartition.getAsInt()).refuse(topic.explained(ex));
         }
-        final int partition = record.partition();
         try
         {
-            final CompletableFuture<Long> queued =
-                compressed == null ? null : compressed.add(partition, List.of(record.command()));
-            return (queued != null ? queued : topic.partitionLog(partition).append(record.command()))
-                .handle((sequence, ex) -> idOf(partition, sequence, ex));
+            return append(record.partition(), List.of(record.command()));
         }
         catch (final SynodException ex)
         {
             throw topic.explained(ex);
         }
+    }
+
+    private CompletableFuture<RecordId> append(final int partition, final List<byte[]> commands)
+        throws InterruptedException
+    {
+        final OrderedLog log = topic.partitionLog(partition);
+        CompletableFuture<Long> first = FutureLog.trackerOf(log).<Long>refuseAfterGap().orElse(null);
+        if (first == null && compressed != null)
+        {
+            first = compressed.add(partition, commands);
+        }
+        if (first == null)
+        {
+            first = commands.size() == 1 ? log.append(commands.get(0)) : log.appendAll(commands);
+        }
+        return CommandTracker.translate(first, sequence -> new RecordId(partition, sequence),
+            failure -> failure instanceof SynodException ended ? topic.explained(ended) : failure);
+    }
+
+    /** The partition in which a record that cannot be sent leaves a gap; 0 if the record has no valid one. */
+    private int partitionOfUnsent(final byte[] key, final OptionalInt chosen)
+    {
+        final int partition = chosen.orElseGet(() -> key == null ? 0 : topic.partitionOf(key));
+        return partition < topic.partitions() ? partition : 0;
     }
 
     /**
@@ -155,43 +179,33 @@ public final class Producer<T>
     public CompletableFuture<RecordId> sendAll(final List<ProducerRecord<T>> records) throws InterruptedException
     {
         ProducerRecord.requireOnePartition(records);
+        final ProducerRecord<T> first = records.get(0);
         try
         {
             final List<byte[]> commands = records.stream().map(this::commandOf).toList();
-            final int partition = partitionOf(records.get(0));
+            final int partition = partitionOf(first);
             topic.known().requireComplete();
-            final CompletableFuture<Long> queued = compressed == null ? null : compressed.add(partition, commands);
-            return (queued != null ? queued : topic.partitionLog(partition).appendAll(commands))
-                .handle((sequence, ex) -> idOf(partition, sequence, ex));
+            return append(partition, commands);
         }
         catch (final IllegalArgumentException ex)
         {
-            return unencoded(ex);
+            return unencoded(topic.trackerOf(partitionOfUnsent(first.key(), first.partition())), ex);
         }
         catch (final SynodException ex)
         {
-            return CompletableFuture.failedFuture(topic.explained(ex));
+            return topic.trackerOf(partitionOfUnsent(first.key(), first.partition())).refuse(topic.explained(ex));
         }
     }
 
     /** The result of a send whose record is invalid, or whose codec has failed. */
-    static <R> CompletableFuture<R> unencoded(final IllegalArgumentException failure) throws InterruptedException
+    static <R> CompletableFuture<R> unencoded(final CommandTracker tracker, final IllegalArgumentException failure)
+        throws InterruptedException
     {
         if (failure.getCause() instanceof InterruptedException interrupt && Thread.interrupted())
         {
             throw interrupt;
         }
-        return CompletableFuture.failedFuture(failure);
-    }
-
-    private RecordId idOf(final int partition, final Long sequence, final Throwable failure)
-    {
-        if (failure != null)
-        {
-            final Throwable cause = Causes.unwrapAll(failure);
-            throw new CompletionException(cause instanceof SynodException ended ? topic.explained(ended) : cause);
-        }
-        return new RecordId(partition, sequence);
+        return tracker.refuse(failure);
     }
 
     /**

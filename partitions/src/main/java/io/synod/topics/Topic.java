@@ -29,6 +29,8 @@ import io.synod.SynodException;
 import io.synod.annotation.Internal;
 import io.synod.failure.Reason;
 import io.synod.messaging.AtomicAppender;
+import io.synod.node.FutureLog;
+import io.synod.spi.CommandTracker;
 import io.synod.spi.PositionChecks;
 import io.synod.store.Store;
 import io.synod.topics.compaction.CompactedSearch;
@@ -82,6 +84,11 @@ public final class Topic implements DeadLetter.Target
     public int partitionOf(final byte[] key)
     {
         return Murmur2.partitionOf(Objects.requireNonNull(key, "key must not be null"), partitions());
+    }
+
+    CommandTracker trackerOf(final int partition)
+    {
+        return FutureLog.trackerOf(partitionLog(partition));
     }
 
     /** The partitions as they were last looked up. */

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.spi.CommandTracker;
 import io.synod.support.ByteBudget;
 import io.synod.topics.format.BatchCodec;
 import io.synod.topics.format.RecordFormat;
@@ -36,7 +37,8 @@ class PartitionBatchesTest
     private final List<Long> results = new CopyOnWriteArrayList<>();
     private BatchCodec codec = BatchCodec.GZIP;
     private final ByteBudget budget = new ByteBudget(16 << 20);
-    private final PartitionBatches batches = new PartitionBatches(this::append, () -> codec, budget);
+    private final PartitionBatches batches =
+        new PartitionBatches(this::append, () -> codec, CommandTracker.NONE, budget);
 
     private CompletableFuture<Long> append(final List<byte[]> commands)
     {
@@ -98,7 +100,8 @@ class PartitionBatchesTest
     @Test
     void aSendWaitsWhileOtherPartitionsFillTheBudget() throws Exception
     {
-        final CompletableFuture<Long> other = new PartitionBatches(this::append, () -> null, budget)
+        final CompletableFuture<Long> other =
+            new PartitionBatches(this::append, () -> null, CommandTracker.NONE, budget)
             .add(List.of(new byte[32 << 20]));
         final FutureTask<CompletableFuture<Void>> sending = new FutureTask<>(() -> send(100));
         final Thread sender = new Thread(sending);
@@ -118,7 +121,7 @@ class PartitionBatchesTest
     @Test
     void aSimulationNeitherBlocksNorStartsATimer() throws Exception
     {
-        final PartitionBatches simulated = new PartitionBatches(this::append, () -> codec, null);
+        final PartitionBatches simulated = new PartitionBatches(this::append, () -> codec, CommandTracker.NONE, null);
         final List<byte[]> commands = Collections.nCopies(600, command(OptionalLong.empty()));
         final List<CompletableFuture<Long>> sent =
             List.of(simulated.add(commands), simulated.add(commands), simulated.add(commands));

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.spring;
 
+import java.lang.System.Logger.Level;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 
 import org.springframework.core.ResolvableType;
@@ -11,7 +13,9 @@ import org.springframework.core.ResolvableType;
 import io.synod.Codec;
 import io.synod.OrderedLog;
 import io.synod.SynodException;
+import io.synod.UnknownOutcomeException;
 import io.synod.failure.Reason;
+import io.synod.spi.CommandTracker;
 import io.synod.support.Causes;
 import io.synod.topics.ProducerRecord;
 import io.synod.topics.RecordId;
@@ -53,13 +57,17 @@ public final class SynodTemplate
 
     /**
      * Sends a record. Its value is encoded with the {@linkplain #codec codec} of its class; a {@link Codec} bean for a
-     * supertype takes precedence over JSON. Order and failures are as for {@link io.synod.topics.Producer}. If the
-     * topic was dropped or the cluster restored, the records in flight fail, and the next call opens the topic again.
+     * supertype takes precedence over JSON. Order and failures are as for {@link io.synod.topics.Producer}, except
+     * that a record that fails at once throws, and one that fails later is also logged. If the topic was
+     * dropped or the cluster restored, the records in flight fail, and the next call opens the topic again.
      *
      * @param topic the topic's name.
      * @param <T>   the type of the value.
      * @return a future that completes when the record is committed. It has no timeout.
      * @throws SynodException if the topic cannot be opened, or this thread is interrupted.
+     * @throws IllegalArgumentException if the record cannot be encoded.
+     * @throws io.synod.UnknownOutcomeException if this thread's previous record for the partition has failed, and the
+     *     application has not read its future. The next call sends again.
      */
     public <T> CompletableFuture<RecordId> send(final String topic, final ProducerRecord<T> record)
     {
@@ -67,7 +75,13 @@ public final class SynodTemplate
         final Topic open = cached(topic);
         try
         {
-            return open.producer(codec).send(record).whenComplete((id, ex) -> forgetIfEnded(open, ex));
+            final CompletableFuture<RecordId> sent = open.producer(codec).send(record);
+            if (sent.isCompletedExceptionally())
+            {
+                final Throwable failure = Causes.unwrapAll(sent.handle((id, ex) -> ex).join());
+                throw failure instanceof RuntimeException unchecked ? unchecked : new CompletionException(failure);
+            }
+            return CommandTracker.translate(sent, id -> id, failure -> onFailure(open, failure));
         }
         catch (final SynodException ex)
         {
@@ -79,6 +93,16 @@ public final class SynodTemplate
             Thread.currentThread().interrupt();
             throw new SynodException(Reason.INTERRUPTED, "interrupted before the record was sent to " + topic, ex);
         }
+    }
+
+    private Throwable onFailure(final Topic topic, final Throwable failure)
+    {
+        forgetIfEnded(topic, failure);
+        // Reading the message of a failure that follows a gap would count as the caller having seen the gap.
+        System.getLogger("io.synod").log(Level.ERROR,
+            "a record for the " + topic + " has failed with " + Causes.reasonOf(failure),
+            failure instanceof UnknownOutcomeException ? failure.getCause() : failure);
+        return failure;
     }
 
     @SuppressWarnings("unchecked") // The codec is chosen by the value's class.

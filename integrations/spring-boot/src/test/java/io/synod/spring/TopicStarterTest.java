@@ -14,6 +14,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.logging.Logger;
 
 import javax.sql.DataSource;
 
@@ -37,8 +39,11 @@ import io.synod.Message;
 import io.synod.OrderedLog;
 import io.synod.ReplicatedStateMachine;
 import io.synod.SynodException;
+import io.synod.UnknownOutcomeException;
+import io.synod.failure.Reason;
 import io.synod.jdbc.JdbcSink;
 import io.synod.node.SynodClient;
+import io.synod.support.Causes;
 import io.synod.testing.LocalCluster;
 import io.synod.testkit.Postgres;
 import io.synod.topics.ConsumerOptions;
@@ -328,9 +333,35 @@ class TopicStarterTest
             assertThrows(SynodException.class, () -> shop.synod.send("orders", "ann", "not created again"));
             context.getBean(Topics.class).create("orders", 1).get();
             assertEquals(1, shop.synod.send("orders", "ann", new Order("jam", 1)).get().sequence());
+            assertFailuresAreNotSilent(shop.synod);
             context.start();
             assertEquals(new Order("jam", 1).toString(), shop.calls.take());
             assertEquals(2, count(context, "dead.letters", "orders:billing"));
+        }
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored")
+    private static void assertFailuresAreNotSilent(final SynodTemplate synod) throws Exception
+    {
+        assertThrows(IllegalArgumentException.class,
+            () -> synod.send("orders", ProducerRecord.of("ann", "nowhere").withPartition(9)));
+
+        final CompletableFuture<String> logged = new CompletableFuture<>();
+        final Logger logger = Logger.getLogger("io.synod");
+        logger.setFilter(record -> !record.getMessage().startsWith("a record") || logged.complete(record.getMessage()));
+        try
+        {
+            synod.send("orders", "ann", new byte[2 << 20]);
+            assertTrue(logged.get(1, TimeUnit.MINUTES).contains("has failed with TOO_LONG"));
+            assertThrows(UnknownOutcomeException.class, () -> synod.send("orders", "ann", "past the gap"));
+        }
+        catch (final IllegalArgumentException tooLong)
+        {
+            assertEquals(Reason.TOO_LONG, Causes.reasonOf(tooLong), "the client may reject the record at once");
+        }
+        finally
+        {
+            logger.setFilter(null);
         }
     }
 

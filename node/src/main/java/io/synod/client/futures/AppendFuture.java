@@ -6,9 +6,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 import io.synod.client.aeron.WaitCause;
+import io.synod.spi.CommandTracker;
 import io.synod.support.Causes;
 import io.synod.support.Uncaught;
 
@@ -19,8 +23,12 @@ import io.synod.support.Uncaught;
  *
  * @param <T> the type of the result.
  */
-final class AppendFuture<T> extends ExplainedFuture<T>
+final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker.Watched<T>
 {
+    @SuppressWarnings("rawtypes")
+    private static final AtomicIntegerFieldUpdater<AppendFuture> IS_TRANSLATED =
+        AtomicIntegerFieldUpdater.newUpdater(AppendFuture.class, "isTranslated");
+
     /** The queue that limits the futures, including those whose callbacks are pending. */
     interface Owner
     {
@@ -42,6 +50,16 @@ final class AppendFuture<T> extends ExplainedFuture<T>
         }
     }
 
+    /** The future that the application has instead of the one that it translates. */
+    private record Translation<T, U>(AppendFuture<U> future, Function<T, U> value, UnaryOperator<Throwable> failure)
+    {
+        void complete(final T result, final Throwable reason)
+        {
+            future.settle(reason == null ? value.apply(result) : null, reason == null ? null : failure.apply(reason));
+            future.runCallbacks();
+        }
+    }
+
     /** The length of the answer that this future retains. Set before the future is passed to the callbacks. */
     int answerLength;
 
@@ -58,12 +76,48 @@ final class AppendFuture<T> extends ExplainedFuture<T>
     private volatile boolean isGivenUp;
     /** The gap that the failure of this command belongs to; null if there is none. */
     private volatile Gap gap;
+    /** The future that this one translates, and that must learn what the application does; null if there is none. */
+    private final AppendFuture<?> source;
+    private volatile Translation<T, ?> translation;
+    /** Set by the one thread that completes the {@link #translation}. */
+    private volatile int isTranslated;
 
     /** {@code waitCause} explains timeouts. */
     AppendFuture(final Owner owner, final Supplier<WaitCause> waitCause)
     {
+        this(owner, waitCause, null);
+    }
+
+    private AppendFuture(final Owner owner, final Supplier<WaitCause> waitCause, final AppendFuture<?> source)
+    {
         this.waitCause = waitCause;
         this.owner = owner;
+        this.source = source;
+    }
+
+    @Override
+    public <U> CompletableFuture<U> translate(final Function<T, U> value, final UnaryOperator<Throwable> failure)
+    {
+        final AppendFuture<U> translated = new AppendFuture<>(Owner.NONE, waitCause, this);
+        translation = new Translation<>(translated, value, failure);
+        if (super.isDone())
+        {
+            completeTranslation();
+        }
+        else if (outcome.isDone())
+        {
+            owner.onLateCallback();
+        }
+        return translated;
+    }
+
+    private void completeTranslation()
+    {
+        if (translation != null && IS_TRANSLATED.compareAndSet(this, 0, 1))
+        {
+            final Throwable reason = failure();
+            translation.complete(reason == null ? outcome.join() : null, reason);
+        }
     }
 
     @Override
@@ -80,6 +134,10 @@ final class AppendFuture<T> extends ExplainedFuture<T>
         {
             joined.see();
         }
+        if (source != null)
+        {
+            source.onRead();
+        }
     }
 
     @Override
@@ -87,6 +145,10 @@ final class AppendFuture<T> extends ExplainedFuture<T>
     {
         isHandled = true;
         onRead();
+        if (source != null)
+        {
+            source.onHandled();
+        }
     }
 
     @Override
@@ -94,11 +156,15 @@ final class AppendFuture<T> extends ExplainedFuture<T>
     {
         isGivenUp = true;
         onRead();
+        if (source != null)
+        {
+            source.onGivenUp();
+        }
     }
 
     boolean isRead()
     {
-        return isRead || hasCallbacks();
+        return isRead || (translation == null ? hasCallbacks() : translation.future.isRead());
     }
 
     boolean isHandled()
@@ -144,7 +210,7 @@ final class AppendFuture<T> extends ExplainedFuture<T>
 
     boolean hasCallbacks()
     {
-        return getNumberOfDependents() > 0;
+        return translation != null || getNumberOfDependents() > 0;
     }
 
     /** Called by each method of this future that attaches a callback. */
@@ -174,6 +240,7 @@ final class AppendFuture<T> extends ExplainedFuture<T>
             {
                 super.completeExceptionally(reason);
             }
+            completeTranslation();
         }
         catch (final Throwable ex)
         {

@@ -15,6 +15,8 @@ final class ClientContext
     final CallbackWakeUps wakeUps;
     final QueueCapacity.Budgets budgets;
     final Set<Gap> unseenGaps = ConcurrentHashMap.newKeySet();
+    /** The ledgers that have commands of a {@link LedgerTracker}. */
+    final Set<CommandLedger> holdingLedgers = ConcurrentHashMap.newKeySet();
     private final AtomicInteger waitingCallbacks = new AtomicInteger();
     private volatile Thread poller;
 

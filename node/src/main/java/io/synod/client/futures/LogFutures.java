@@ -10,6 +10,7 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 
 import io.synod.client.aeron.RemoteClient;
+import io.synod.spi.CommandTracker;
 
 /**
  * Provides the {@link FutureClient} of one log. The first request starts the client, and the first request after a
@@ -25,6 +26,7 @@ public final class LogFutures implements AutoCloseable
     private final Runnable refuseIfClosed;
     private final ClientContext context;
     private final CommandLedger ledger;
+    private final CommandTracker tracker;
     private volatile FutureClient current;
 
     /**
@@ -61,6 +63,12 @@ public final class LogFutures implements AutoCloseable
         this.refuseIfClosed = refuseIfClosed;
         this.context = context;
         ledger = new CommandLedger(context);
+        tracker = new LedgerTracker(ledger, context);
+    }
+
+    public CommandTracker tracker()
+    {
+        return tracker;
     }
 
     /**
@@ -131,7 +139,8 @@ public final class LogFutures implements AutoCloseable
     {
         final FutureClient last = last();
         final Stream<CommandLedger> children = last == null ? Stream.empty() : last.children.ledgers();
-        return new FinalFlush(context, Stream.concat(Stream.of(ledger), children).toList()).run(gap -> true);
+        return new FinalFlush(context, Stream.of(Stream.of(ledger), children, context.holdingLedgers.stream())
+            .flatMap(ledgers -> ledgers).distinct().toList()).run(gap -> true);
     }
 
     /**

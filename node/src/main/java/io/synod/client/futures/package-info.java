@@ -6,6 +6,7 @@
  * <pre>
  *   LogFutures ---&gt; FutureClient ---&gt; RequestQueue ---&gt; Request, AppendFuture, QueueCapacity
  *                         |                +--&gt; CommandLedger, Gap, FinalFlush: no command is lost unnoticed
+ *                         |                     ^-- LedgerTracker: nor one that a layer above the log holds
  *                         +--&gt; AdminQueue
  *                         +--&gt; Polled, Callbacks: DedicatedThread and CallbackThreads, or LoopPolling for both
  * </pre>

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.client.futures;
+
+import io.synod.failure.Reason;
+import io.synod.client.aeron.WaitCause;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+import io.synod.spi.CommandTracker;
+import io.synod.support.Causes;
+
+/** Enters the commands of a layer above the log into the log's {@link CommandLedger}. */
+final class LedgerTracker implements CommandTracker
+{
+    private static final byte[] NOTHING = {};
+    private static final WaitCause HELD = new WaitCause(Reason.TIMED_OUT,
+        "the command waits for other requests of its producer or appender: run 'synod doctor' if that lasts");
+
+    private final CommandLedger ledger;
+    private final ClientContext context;
+    /** The commands without an outcome. */
+    private int held;
+
+    /** The request is never sent. It only holds the command's place among those of its thread. */
+    private final class Entry<T> implements Held<T>
+    {
+        private final Request<T> request = Request.command(NOTHING, null);
+
+        @Override
+        public CompletableFuture<T> future()
+        {
+            return request.future;
+        }
+
+        @Override
+        public Optional<RuntimeException> obstacle()
+        {
+            return Optional.ofNullable(CommandLedger.gapBefore(request)).map(Gap::notSent);
+        }
+
+        @Override
+        public Runnable settle(final T value, final Throwable failure)
+        {
+            final Throwable cause = failure == null ? null : Causes.unwrapAll(failure);
+            if (cause instanceof RuntimeException reason)
+            {
+                ledger.onFailure(request, reason);
+            }
+            ledger.onOutcome(request);
+            count(-1);
+            request.future.settle(value, cause);
+            return request.future::runCallbacks;
+        }
+    }
+
+    LedgerTracker(final CommandLedger ledger, final ClientContext context)
+    {
+        this.ledger = ledger;
+        this.context = context;
+    }
+
+    @Override
+    public <T> Held<T> hold()
+    {
+        final Entry<T> entry = new Entry<>();
+        entry.request.future = new AppendFuture<>(AppendFuture.Owner.NONE, () -> HELD);
+        count(1);
+        ledger.onAdded(entry.request);
+        return entry;
+    }
+
+    /** The log may have no connection meanwhile, through which {@code close} would find its ledger. */
+    private synchronized void count(final int change)
+    {
+        held += change;
+        if (held == 0)
+        {
+            context.holdingLedgers.remove(ledger);
+        }
+        else if (held == change)
+        {
+            context.holdingLedgers.add(ledger);
+        }
+    }
+
+    @Override
+    public boolean mayHaveGap()
+    {
+        return !context.unseenGaps.isEmpty();
+    }
+}

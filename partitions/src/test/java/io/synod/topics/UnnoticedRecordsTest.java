@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.topics;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import io.synod.Codec;
+import io.synod.LogOptions;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.messaging.AtomicAppender;
+import io.synod.messaging.AtomicBatch;
+import io.synod.node.SynodClient;
+import io.synod.support.Causes;
+import io.synod.testing.LocalCluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** An application that ignores the futures of its records loses none of them unnoticed. */
+@Tag("slow")
+@SuppressWarnings("FutureReturnValueIgnored")
+final class UnnoticedRecordsTest
+{
+    private static final String UNENCODABLE = "unencodable";
+    private static final Codec<String> CODEC =
+        Codec.of(text -> UNENCODABLE.equals(text) ? null : Codec.utf8().encode(text), Codec.utf8()::decode);
+    private static final AtomicInteger NAMES = new AtomicInteger();
+
+    private static LocalCluster cluster;
+    private SynodClient client;
+    private Topic topic;
+
+    @BeforeAll
+    static void start()
+    {
+        cluster = LocalCluster.builder(1).namedLogs().start();
+    }
+
+    @AfterAll
+    static void stop()
+    {
+        cluster.close();
+    }
+
+    @BeforeEach
+    void open() throws Exception
+    {
+        client = cluster.newClient();
+        topic = Topics.on(client.logs())
+            .create("t" + NAMES.incrementAndGet(), 1, Topics.withBatches(LogOptions.defaults(), true)).get();
+    }
+
+    @AfterEach
+    void close()
+    {
+        client.abort();
+    }
+
+    private Producer<String> producer(final boolean compresses)
+    {
+        return compresses ? topic.producer(CODEC).withCompression("none") : topic.producer(CODEC);
+    }
+
+    private long stored() throws Exception
+    {
+        return cluster.node(0).log(topic.name() + "/0").endSequence().get() - 1;
+    }
+
+    private static String bad(final boolean isTooLong)
+    {
+        return isTooLong ? "x".repeat(2 << 20) : UNENCODABLE;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void closingTheClientStoresWhatIsQueued(final boolean compresses) throws Exception
+    {
+        final Producer<String> producer = producer(compresses);
+        for (int i = 0; i < 1000; i++)
+        {
+            producer.send("key", "x".repeat(1000));
+        }
+        client.close();
+        assertEquals(1000, stored());
+    }
+
+    @Test
+    void closingTheClientWaitsForAnAtomicAppend() throws Exception
+    {
+        final AtomicAppender appender = AtomicAppender.open(client.logs(), "appender").get();
+        topic = Topics.on(client.logs()).create("target", 1, appender.targetOptions(LogOptions.defaults())).get();
+        appender.append(new AtomicBatch().add("target/0", new byte[1]));
+        client.close();
+        assertEquals(1, stored());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false,false", "false,true", "true,false", "true,true"})
+    void noRecordPassesAFailureUntilThatWasSeen(final boolean compresses, final boolean isTooLong) throws Exception
+    {
+        final Producer<String> producer = producer(compresses);
+        producer.send("key", bad(isTooLong));
+        producer.send("key", "second");
+        assertAfterGap(producer.send("key", "last"));
+        assertEquals(1, producer.send("key", "again").get().sequence());
+
+        final CompletableFuture<RecordId> seen = producer.send("key", bad(isTooLong));
+        seen.whenComplete((id, failure) -> {});
+        assertEquals(2, producer.send("key", "next").get().sequence());
+
+        producer.send("key", bad(isTooLong));
+        assertTrue(assertThrows(SynodException.class, client::close).getMessage().contains("could not store 1 "));
+    }
+
+    private static void assertAfterGap(final CompletableFuture<?> future)
+    {
+        assertEquals(Reason.AFTER_GAP, Causes.reasonOf(assertThrows(ExecutionException.class, future::get)));
+    }
+
+    @Test
+    void aNumberedProducerStoresWhatIsQueuedAndPassesNoFailure() throws Exception
+    {
+        try (NumberedProducer<String> producer = topic.openProducer("p", CODEC))
+        {
+            producer.send(1, ProducerRecord.of("key", UNENCODABLE));
+            assertAfterGap(producer.send(2, ProducerRecord.of("key", "second")));
+            for (int number = 1; number <= 1000; number++)
+            {
+                producer.send(number, ProducerRecord.of("key", "value"));
+            }
+        }
+        assertEquals(1000, stored());
+
+        final NumberedProducer<String> producer = topic.openProducer("q", CODEC);
+        producer.send(1, ProducerRecord.of("key", bad(true)));
+        assertThrows(SynodException.class, producer::close);
+    }
+}
