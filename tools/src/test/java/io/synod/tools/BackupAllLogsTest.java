@@ -113,6 +113,8 @@ final class BackupAllLogsTest
             assertHolds(backUpDespiteFault(5, "the main log and 4 named logs", "--replace " + nightly),
                 "the catalog has no leader", "log 't/0' has no leader: recently acknowledged commands may be missing",
                 "there is no consistent cut");
+            assertHolds(synod(5, "topic restore " + nightly + ".incomplete t --as u --members " + cluster.members()),
+                "add --allow-incomplete");
         }
         restoreIncomplete(directory.resolve("nightly.incomplete"));
         restoreEarlier(stream);

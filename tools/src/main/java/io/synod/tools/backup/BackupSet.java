@@ -109,7 +109,13 @@ public record BackupSet(long writtenMs, List<Log> logs, Cut cut, List<Missing> m
      */
     public boolean isComplete()
     {
-        return missing.isEmpty() && (cut == Cut.RECOVERED || cut == Cut.CONSISTENT && warnings.isEmpty());
+        return missing.isEmpty() && isCompleteExceptForMissing();
+    }
+
+    /** Whether the logs that the backup does have are as in a complete one. */
+    public boolean isCompleteExceptForMissing()
+    {
+        return cut == Cut.RECOVERED || cut == Cut.CONSISTENT && warnings.isEmpty();
     }
 
     /** What is missing or doubtful, as lines for the operator. */

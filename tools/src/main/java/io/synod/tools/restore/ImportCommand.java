@@ -27,7 +27,7 @@ import io.synod.tools.cli.Mistakes;
         "can be repeated.",
     "",
     "Exit codes: 0 success; 1 the name is in use, the backup is damaged, or a member cannot restore it; 2 usage " +
-        "error, a missing right, or records would expire; 3 the cluster does not respond."
+        "error, a missing right, or records would expire; 3 the cluster does not respond; 5 the backup is incomplete."
 })
 abstract class ImportCommand extends LogsTool
 {
@@ -45,6 +45,10 @@ abstract class ImportCommand extends LogsTool
     @Option(names = "--rate", paramLabel = "SIZE", converter = BackupCommand.RateOption.class, description = "Limits " +
         "the bytes uploaded per second, for example 500k or 1g. A number without a unit is MiB. Default: 32m.")
     private long rate = 32L << 20;
+
+    @Option(names = "--allow-incomplete", description = "Accepts a backup whose logs may lack acknowledged commands, " +
+        "or have no consistent cut.")
+    private boolean isIncompleteAllowed;
 
     @Mixin
     private ExpiryCheck expiry = new ExpiryCheck();
@@ -69,6 +73,12 @@ abstract class ImportCommand extends LogsTool
                 .map(copy -> isAllRetained ? copy.with(LogCopy.retainingAll(copy.options())) : copy).toList();
             copies.forEach(copy -> expiry.checkNamedLog(copy.name(), copy.options(), copy.summary()));
             backup.set().problems().forEach(problem -> printError("warning: in this backup, " + problem));
+            // Other logs that are missing do not affect these.
+            if (!isIncompleteAllowed && !backup.set().isCompleteExceptForMissing())
+            {
+                return printError("not restored: " + path + " is incomplete. Use another backup, or add " +
+                    "--allow-incomplete", Exit.INCOMPLETE);
+            }
             final LogImport steps = new LogImport(this, logs, rate);
             steps.checkDisks(copies);
             restore(steps, copies);
