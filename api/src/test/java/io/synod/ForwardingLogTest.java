@@ -2,6 +2,7 @@
 package io.synod;
 
 import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -16,8 +17,11 @@ import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 
+import io.synod.failure.Reason;
+
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 /** A new method of {@link OrderedLog} fails this test until {@link ForwardingLog} forwards it or it is listed here. */
 final class ForwardingLogTest
@@ -94,6 +98,74 @@ final class ForwardingLogTest
 
             assertEquals(List.of(method), called);
             assertArrayEquals(new Object[]{returned}, new Object[]{actual}, signatureOf(method));
+        }
+    }
+
+    /** The names of the methods that the wrapper refuses. */
+    private static Set<String> refusedBy(final OrderedLog wrapper) throws IllegalAccessException
+    {
+        final Set<String> refused = new TreeSet<>();
+        for (final Method method : OrderedLog.class.getMethods())
+        {
+            try
+            {
+                if (!DERIVED.contains(signatureOf(method)) && !method.getReturnType().isPrimitive())
+                {
+                    method.invoke(
+                        wrapper, Stream.of(method.getParameterTypes()).map(ForwardingLogTest::valueOf).toArray());
+                }
+            }
+            catch (final InvocationTargetException ex)
+            {
+                assertEquals(Reason.MISUSE, assertInstanceOf(SynodException.class, ex.getCause()).reason());
+                refused.add(method.getName());
+            }
+        }
+        return refused;
+    }
+
+    @Test
+    void noDataBypassesAWrapperThatOverridesOnlySomeOfItsPaths() throws Exception
+    {
+        final OrderedLog log = proxy(OrderedLog.class, (proxy, method, arguments) -> null);
+        assertEquals(Set.of("appendAll", "appendAllAsync", "appendAsync", "filter", "newAppender", "newSubmitter",
+            "openProducer", "publish", "publishAsync", "submit", "submitAsync", "submitWithoutAnswer"),
+            refusedBy(new Encrypting(log)));
+        assertEquals(Set.of("filter", "newQuerier", "query", "subscribe"), refusedBy(new ForwardingLog(log)
+        {
+            @Override
+            public CompletableFuture<byte[]> queryAsync(final byte[] query, final Consistency consistency)
+            {
+                return super.queryAsync(query, consistency);
+            }
+
+            @Override
+            public Subscription subscribe(final long fromSequence, final CommandHandler handler)
+            {
+                return super.subscribe(fromSequence, handler);
+            }
+        }));
+        assertEquals(Set.of(), refusedBy(new Encrypting(log)
+        {
+            @Override
+            protected boolean allowsBypass()
+            {
+                return true;
+            }
+        }));
+    }
+
+    private static class Encrypting extends ForwardingLog
+    {
+        Encrypting(final OrderedLog delegate)
+        {
+            super(delegate);
+        }
+
+        @Override
+        public CompletableFuture<Long> append(final byte[] command) throws InterruptedException
+        {
+            return super.append(new byte[command.length]);
         }
     }
 

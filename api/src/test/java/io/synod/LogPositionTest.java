@@ -149,6 +149,12 @@ final class LogPositionTest
         final OrderedLog older = new ForwardingLog(log)
         {
             @Override
+            protected boolean allowsBypass()
+            {
+                return true;
+            }
+
+            @Override
             public Subscription subscribe(final Start start, final CommandHandler handler)
             {
                 return subscribe(start.sequence(), handler);

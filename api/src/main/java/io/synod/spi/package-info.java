@@ -14,7 +14,8 @@
  *     {@code DeadLetter.releaseWith}
  * <li>waiting for several subscriptions: {@code Subscription.beginWait}, {@code Subscription.endWait}
  * <li>the health of listeners: {@code Subscription.stall}
- * <li>readers of filtered logs: {@code Subscription.returnOnSkip}, {@code FutureLog.filteredLike}
+ * <li>readers of filtered logs: {@code Subscription.returnOnSkip}, {@code FutureLog.filteredLike},
+ *     {@code FutureLog.filterOf}, {@code ForwardingLog.unwrap}
  * <li>layers that queue commands: {@code FutureLog.trackerOf}
  * <li>machine kinds: {@code MachineKind.keepsCommands}, {@code MachineKind.holdsStateInHeap}
  * <li>queries to one member: {@code Consistency.localAt}

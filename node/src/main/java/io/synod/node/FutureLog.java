@@ -11,6 +11,7 @@ import io.synod.Appender;
 import io.synod.CommandHandler;
 import io.synod.Consistency;
 import io.synod.Dependent;
+import io.synod.ForwardingLog;
 import io.synod.LogProducer;
 import io.synod.OrderedLog;
 import io.synod.ProducerOptions;
@@ -65,6 +66,18 @@ public abstract class FutureLog implements OrderedLog
     public static OrderedLog filteredLike(final FutureLog view, final OrderedLog log)
     {
         return view instanceof FilteredLog filtered ? log.filter(filtered.patterns()) : log;
+    }
+
+    /**
+     * Returns the patterns of a view's filter, also through wrappers; empty if there is none.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag")
+    @Internal
+    public static List<String> filterOf(final OrderedLog view)
+    {
+        return ForwardingLog.unwrap(view) instanceof FilteredLog filtered ? List.of(filtered.patterns()) : List.of();
     }
 
     /**

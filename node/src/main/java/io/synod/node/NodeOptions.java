@@ -122,7 +122,7 @@ final class NodeOptions
         .byDefault(false));
     static final Option<Boolean> NAMED_LOGS = member(Option.of("namedLogs", BOOLEAN,
         "Hosts named logs and topics. Set it on all members.")
-        .byDefault(false));
+        .byDefault("`false`, unless the directory has named logs", values -> false));
     static final Option<String> ZONE = member(Option.of("zone",
         new OptionType<>("name", NodeOptions::zone, String::valueOf),
         "Members that can fail together, such as a rack or an availability zone, have the same zone. The replicas of " +

@@ -185,7 +185,8 @@ class MachineLogTest
         final List<String> forwarded = Stream.of(MachineLog.class.getMethods())
             .filter(method -> method.getDeclaringClass() == ForwardingLog.class).map(Method::getName).sorted().toList();
 
-        assertEquals(List.of("awaitLeader", "closeFirst", "endSequence", "isOwn", "logId", "logName"), forwarded);
+        assertEquals(
+            List.of("awaitLeader", "closeFirst", "endSequence", "isOwn", "logId", "logName", "unwrap"), forwarded);
     }
 
     @Test

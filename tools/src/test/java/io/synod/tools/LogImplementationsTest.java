@@ -2,6 +2,7 @@
 package io.synod.tools;
 
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -67,7 +68,8 @@ final class LogImplementationsTest
             final Set<String> inherited = new TreeSet<>();
             for (final Method method : ForwardingLog.class.getDeclaredMethods())
             {
-                if (load(expected.getKey()).getMethod(method.getName(), method.getParameterTypes()).isDefault())
+                if (Modifier.isPublic(method.getModifiers()) && !Modifier.isStatic(method.getModifiers()) &&
+                    load(expected.getKey()).getMethod(method.getName(), method.getParameterTypes()).isDefault())
                 {
                     inherited.add(nameOf(method));
                 }

@@ -153,7 +153,8 @@ enum Dialect
     {
         execute(connection, "create table " + table + " (sink varchar(255)" + nameOptions + " not null, " +
             "partition_id integer not null, next_sequence bigint not null, last_time_ns bigint not null, " +
-            "session_id bigint not null, " + POSITION_COLUMN + ", primary key (sink, partition_id))" + tableOptions);
+            "session_id bigint not null, " + POSITION_COLUMN + ", " + StoredFilter.DEFINITION +
+            ", primary key (sink, partition_id))" + tableOptions);
     }
 
     /** Makes sure that no statement of the open transaction waits for a lock forever. */

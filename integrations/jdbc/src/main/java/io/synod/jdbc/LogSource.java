@@ -2,6 +2,8 @@
 package io.synod.jdbc;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 import io.synod.Codec;
@@ -49,6 +51,12 @@ final class LogSource<T> extends Source<Message<T>>
     OrderedLog log(final int partition)
     {
         return log;
+    }
+
+    @Override
+    Optional<List<String>> filter()
+    {
+        return Optional.of(FutureLog.filterOf(log));
     }
 
     @Override

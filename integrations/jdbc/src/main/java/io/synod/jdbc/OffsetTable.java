@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -56,6 +57,7 @@ final class OffsetTable
      * sink always reads first on a new connection.
      */
     private boolean hasPositionColumn;
+    private boolean hasFilterColumn;
     /** The open transaction; null if there is none. */
     private Transaction transaction;
     /** Whether the last transaction got as far as sending its commit. */
@@ -97,12 +99,25 @@ final class OffsetTable
                 insert(partition, source.firstOffset(partition, settings.start()));
             }
         }
+        requireFilter(source.filter());
         if (!hasPositionColumn)
         {
             SinkTask.LOGGER.log(Level.INFO, settings + " recognizes its log only by the time of the last record. To " +
                 "store the log's id too, run: alter table " + table + " add " + Dialect.POSITION_COLUMN);
         }
         return covered;
+    }
+
+    private void requireFilter(final Optional<List<String>> patterns) throws SQLException
+    {
+        if (patterns.isPresent() && hasFilterColumn)
+        {
+            StoredFilter.require(connection, row(0), patterns.get());
+        }
+        else if (!patterns.orElse(List.of()).isEmpty())
+        {
+            throw StoredFilter.missingColumn(table);
+        }
     }
 
     /** Creates the row of an added partition, if it is missing. Partitions must be added in ascending order. */
@@ -178,9 +193,11 @@ final class OffsetTable
         {
             final ResultSetMetaData columns = rows.getMetaData();
             hasPositionColumn = false;
+            hasFilterColumn = false;
             for (int column = 1; column <= columns.getColumnCount(); column++)
             {
                 hasPositionColumn |= columns.getColumnLabel(column).equalsIgnoreCase("log_position");
+                hasFilterColumn |= columns.getColumnLabel(column).equalsIgnoreCase(StoredFilter.COLUMN);
             }
             final Map<Integer, Offset> offsets = new HashMap<>();
             while (rows.next())

@@ -179,7 +179,7 @@ public final class SinkBuilder<R>
      * @param handler    writes the records.
      * @return a running sink. Close it before its log.
      * @throws SQLException if the database is unreachable now, the table of offsets cannot be created or used, or the
-     *         database is {@linkplain #allowUntestedDatabase untested}.
+     *         database is {@linkplain #allowUntestedDatabase untested}; or if the sink has run with another filter.
      * @throws InterruptedException if this thread is interrupted.
      * @throws SynodException if looking up the start or joining the group fails.
      */

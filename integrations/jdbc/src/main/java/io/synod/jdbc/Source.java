@@ -2,6 +2,8 @@
 package io.synod.jdbc;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -62,6 +64,12 @@ abstract class Source<R>
 
     /** Any thread may call this. */
     abstract OrderedLog log(int partition);
+
+    /** Returns the patterns of a log's filter, which may be none. It is empty for a topic, which has no filters. */
+    Optional<List<String>> filter()
+    {
+        return Optional.empty();
+    }
 
     boolean isCompacted()
     {

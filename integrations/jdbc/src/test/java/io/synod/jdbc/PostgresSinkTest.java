@@ -257,6 +257,26 @@ class PostgresSinkTest extends AnyDatabaseTests
         }
     }
 
+    @Test
+    void aSinkRemembersItsFilter() throws Exception
+    {
+        filtered("a", "b").start(dataSource, Ledger::writeMessages).close();
+        filtered("b", "a").start(dataSource, Ledger::writeMessages).close();
+        final SinkBuilder<Message<String>> wrapped = JdbcSink.ofLog(
+            "ledger", client.filter("a", "b").allowGaps(gap -> {}), Codec.utf8()).from(Start.sequence(first));
+        wrapped.start(dataSource, Ledger::writeMessages).close();
+        assertThrows(SQLException.class, () -> builder().start(dataSource, Ledger::writeMessages));
+        follow(assertThrows(SQLException.class, () -> filtered("c").start(dataSource, Ledger::writeMessages)));
+        filtered("c").start(dataSource, Ledger::writeMessages).close();
+
+        // The table of release 1.1.0.
+        database.execute("alter table synod_offsets drop log_filter");
+        builder().start(dataSource, Ledger::writeMessages).close();
+        follow(assertThrows(SQLException.class, () -> filtered("d").start(dataSource, Ledger::writeMessages)));
+        filtered("d").start(dataSource, Ledger::writeMessages).close();
+        assertThrows(SQLException.class, () -> filtered("c").start(dataSource, Ledger::writeMessages));
+    }
+
     private SinkBuilder<Message<String>> filtered(final String... patterns)
     {
         return JdbcSink.ofLog("ledger", client.filter(patterns), Codec.utf8()).from(Start.sequence(first));

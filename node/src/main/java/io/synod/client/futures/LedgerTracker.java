@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client.futures;
 
-import io.synod.failure.Reason;
-import io.synod.client.aeron.WaitCause;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
+import io.synod.client.aeron.WaitCause;
+import io.synod.failure.Reason;
 import io.synod.spi.CommandTracker;
 import io.synod.support.Causes;
 

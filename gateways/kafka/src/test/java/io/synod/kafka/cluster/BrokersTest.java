@@ -45,6 +45,12 @@ final class BrokersTest
         return new ForwardingLog(log)
         {
             @Override
+            protected boolean allowsBypass()
+            {
+                return true;
+            }
+
+            @Override
             public CompletableFuture<byte[]> submitAsync(final byte[] command)
             {
                 return held(log.submitAsync(command));
