@@ -12,6 +12,7 @@ import io.synod.bench.synod.SynodContender;
 import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.Member;
 import io.synod.etcd.EtcdGateway;
+import io.synod.etcd.GatewayConfig;
 import io.synod.node.SynodNode;
 import io.synod.store.StoreMachine;
 
@@ -42,8 +43,9 @@ public final class GatewayContender extends EtcdContender
     public Member startMember(final ClusterSetup setup, final int memberId) throws IOException
     {
         final SynodNode node = SynodContender.launch(setup, memberId, new StoreMachine());
-        final EtcdGateway gateway =
-            EtcdGateway.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), setup.port(memberId)), node);
+        final InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), setup.port(memberId));
+        // The load does not log in, even if the members have credentials.
+        final EtcdGateway gateway = EtcdGateway.start(GatewayConfig.listen(address).withOpen(true), node);
         return SynodContender.asMember(node, memberId, gateway);
     }
 }

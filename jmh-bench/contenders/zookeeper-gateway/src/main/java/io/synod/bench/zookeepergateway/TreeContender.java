@@ -74,7 +74,7 @@ public final class TreeContender extends ZooKeeperContender
         final TreeMachine tree = new TreeMachine();
         final SynodNode node = SynodNode.launch(NodeSetup.load(properties), ZooKeeperGateway.host(tree));
         final ZooKeeperGateway gateway = ZooKeeperGateway.start(GatewayConfig.listen(
-            new InetSocketAddress(InetAddress.getLoopbackAddress(), setup.port(memberId))), node, tree);
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), setup.port(memberId))).withOpen(true), node, tree);
         return SynodContender.asMember(node, memberId, gateway);
     }
 }
