@@ -135,7 +135,8 @@ final class KeyFilesTest
             KeyFile.retire(current);
             distribute(current, 0, 1);
             awaitFindings(node, "member 2 at " + cluster.node(2).config().members().address(2).endpoint() +
-                " does not respond, and its host uses a secret that is not in the key file of members");
+                " does not respond, and its host uses a secret that is not in the key file of members",
+                "one more failure would stop the cluster");
 
             distribute(current, 2);
             awaitFindings(node);
