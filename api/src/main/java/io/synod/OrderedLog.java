@@ -426,7 +426,7 @@ public interface OrderedLog extends AutoCloseable
     /**
      * Returns a view whose listeners, subscriptions and publishers get only the commands with certain subjects. Members
      * do not send the others. Sequences remain the log's, and a reader's position also advances over what it does not
-     * get.
+     * get. So a named reader fails with {@link Reason#INVALID_POSITION} if its name was used with other patterns.
      *
      * @param patterns 1 to 256 subjects, or prefixes followed by {@code *}, with at most 4,096 bytes in all,
      *                 counting one byte between patterns.

@@ -81,8 +81,8 @@ public final class TailCommand extends ClientCommand
         names = "--name",
         paramLabel = "NAME",
         description = "With --move: resumes where the named subscription stopped, and saves its position. --since " +
-            "applies only to a new name; --from can also skip forward. The name holds back truncation until you " +
-            "remove it with 'synod subscriptions remove'.")
+            "applies only to a new name; --from can also skip forward. Give the --subject patterns of the name's " +
+            "reader. The name holds back truncation until you remove it with 'synod subscriptions remove'.")
     private String name;
 
     @Option(names = "--move", description = "Confirms that --name moves the subscription's position.")

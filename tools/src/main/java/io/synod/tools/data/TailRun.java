@@ -281,7 +281,7 @@ final class TailRun
             else if (nowNs - servedNs >= timeoutNs && !isSilenceReported)
             {
                 isSilenceReported = true;
-                complaints.accept((isFollowing ? "no member has responded for " : "received nothing for ") +
+                complaints.accept((isFollowing ? "found no member or no leader for " : "received nothing for ") +
                     TimeOption.text(timeoutNs) + ", after sequence " + (subscription.nextSequence() - 1) +
                     (isFollowing ? "; still retrying, run 'synod doctor' to find the cause" : " of " +
                     throughSequence));
