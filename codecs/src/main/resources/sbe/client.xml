@@ -196,6 +196,11 @@
         <field name="reason" id="2" type="int32" description="1 closed, 2 expired, 3 unknown here"/>
     </sbe:message>
 
+    <sbe:message name="SessionExpired" id="61" sinceVersion="7" description="In place of SessionClosed, if the member knows what the session has stored">
+        <field name="sessionId" id="1" type="SessionId" description="Which"/>
+        <field name="lastRequestId" id="2" type="int64" description="Its last request in the log; 0 if it has none"/>
+    </sbe:message>
+
     <!-- 26 is not used again: it was the answer to AskOutcome. -->
 
     <sbe:message name="Result" id="27" description="What a state machine answered to a command">

@@ -3,7 +3,13 @@ package io.synod;
 
 import org.agrona.DirectBuffer;
 
-/** Receives the outcome of each request. {@link Appender#poll} calls it in request order. */
+import io.synod.failure.Reason;
+
+/**
+ * Receives the outcome of each request. {@link Appender#poll} calls it in request order.
+ * <p>
+ * The methods for failures throw by default, and so does the poll. The next poll continues with the next outcome.
+ */
 @FunctionalInterface
 public interface AckHandler
 {
@@ -19,26 +25,38 @@ public interface AckHandler
 
     /**
      * Called when the outcome of a command is unknown, because its session closed before it was acknowledged. The
-     * command is in the log either once or not at all, and that does not change later.
+     * command is in the log either once or not at all, and that does not change later. The commands that were offered
+     * before this call, but not sent, are refused with {@link Appender#AFTER_GAP}.
      *
      * @param requestId the id that {@link Appender#offer} returned.
      */
     default void onUnknown(final long requestId)
     {
-        // Handlers that only count acknowledged commands need not implement this.
+        throw new UnknownOutcomeException("request " + requestId + ": " + Appender.describe(Appender.UNKNOWN));
     }
 
     /**
-     * Called when a command is rejected: it is not in the log and never will be. This happens if a new leader has a
-     * lower length limit than the one in effect when the command was offered.
+     * Called when a command is rejected: it is not in the log and never will be.
      *
      * @param requestId the id that {@link Appender#offer} returned.
-     * @param reason    {@link Appender#TOO_LONG}. A command with a subject or a condition can also get one of the codes
-     *                  from {@link Appender#CONFLICT} to {@link Appender#UNSUPPORTED}.
+     * @param reason    {@link Appender#TOO_LONG} if a new leader has a lower limit, or one of the codes from
+     *                  {@link Appender#CONFLICT} to {@link Appender#LIMIT_REACHED}.
      */
     default void onRefused(final long requestId, final long reason)
     {
-        // Handlers that only count acknowledged commands need not implement this.
+        throw SynodException.of(reason);
+    }
+
+    /**
+     * Called when a command is rejected, and the log has the state machine's {@linkplain StateLimit substitute} in its
+     * place. {@link #onResult} gets the response to the substitute. By default, this calls {@link #onRefused}.
+     *
+     * @param sequence the substitute's sequence.
+     * @param reason   {@link Appender#NOT_PERMITTED} or {@link Appender#LIMIT_REACHED}.
+     */
+    default void onReplaced(final long requestId, final long sequence, final long reason)
+    {
+        onRefused(requestId, reason);
     }
 
     /**
@@ -66,7 +84,8 @@ public interface AckHandler
      */
     default void onAnswerLost(final long requestId)
     {
-        // Handlers that need no answers need not implement this.
+        throw new UnknownOutcomeException(
+            Reason.RESULT_LOST, "request " + requestId + " is in the log, but has no result: read it with a query");
     }
 
     /**

@@ -19,7 +19,7 @@ public interface AnswerHandler
     void onAnswer(long queryId, long sequence, DirectBuffer buffer, int offset, int length);
 
     /**
-     * Called when a query has failed and will have no result.
+     * Called when a query has failed and will have no result. By default this throws, and so does the poll.
      *
      * @param queryId the id that {@link Querier#ask} returned.
      * @param reason  {@link Appender#NO_STATE_MACHINE}, {@link Appender#QUERY_FAILED},
@@ -27,6 +27,6 @@ public interface AnswerHandler
      */
     default void onRefused(final long queryId, final long reason)
     {
-        // Handlers need not implement this if all members run a state machine that never throws.
+        throw SynodException.of(reason);
     }
 }

@@ -6,7 +6,8 @@ import org.agrona.DirectBuffer;
 /**
  * Appends commands to the log with the lowest latency, in a dedicated session. Even after failures, each command is in
  * the log at most once, and commands appear in the order in which they were offered. The appender finds the leader,
- * follows leader changes, and resends unacknowledged commands.
+ * follows leader changes, and resends unacknowledged commands. If its session expires, it learns which commands were
+ * stored, and continues with the others in a new session.
  * <p>
  * An appender is not thread-safe: use it from one thread at a time. For the lowest latency, call {@link #poll} often.
  * While it is not polled, a background thread keeps its session open and sends its commands, and the next poll reports
@@ -51,6 +52,12 @@ public interface Appender extends AutoCloseable
     long CONDITION_BEYOND_END = -15;
     /** The request has a subject or a condition, and not all members are known to run release 1.1.0 or later. */
     long UNSUPPORTED = -16;
+    /** The command was not sent, because the outcome of an earlier one is unknown. */
+    long AFTER_GAP = -17;
+    /** The client's credentials do not allow the command. */
+    long NOT_PERMITTED = -18;
+    /** The command would make the state machine's state too large. */
+    long LIMIT_REACHED = -19;
 
     /** The request has not been acknowledged yet. */
     long PENDING = 0;
@@ -184,6 +191,12 @@ public interface Appender extends AutoCloseable
                 "it is from another log, or a restore has lost commands: read the log again";
             case (int)UNSUPPORTED -> "nothing was appended, because subjects and conditions need release 1.1.0 on " +
                 "all members: upgrade or remove each member that is older, or whose release is not known yet";
+            case (int)AFTER_GAP -> "the command was not sent, because an earlier one may be missing from the log: " +
+                "check that one, and send the commands again in their order";
+            case (int)NOT_PERMITTED -> "the log's state machine does not allow this command with the client's " +
+                "credentials: the leader's log names the reason, and 'synod keys client' issues other credentials";
+            case (int)LIMIT_REACHED -> "the command was refused, because the log's state machine has reached its " +
+                "limit ('synod doctor' shows which): delete data, or give the members more heap";
             default -> "unknown code " + code;
         };
     }

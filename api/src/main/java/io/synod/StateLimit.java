@@ -13,7 +13,8 @@ import io.synod.annotation.Internal;
  * <p>
  * The leader decides whether to reject a command before it enters the log. To reject a command, it appends a substitute
  * instead, to which the state machine replies with a rejection. So all members behave identically whatever their heap
- * sizes, including during replay, and a later leader cannot undo the rejection.
+ * sizes, including during replay, and a later leader cannot undo the rejection. A caller that waits for the
+ * result gets that reply. Any other fails with {@code LIMIT_REACHED} or {@code NOT_PERMITTED}.
  * <p>
  * Several threads call these methods while another applies commands. They must not block.
  */
@@ -124,9 +125,10 @@ public interface StateLimit
      * @param request  a buffer that contains the command or query.
      * @param offset   of the request in the buffer.
      * @param length   of the request.
-     * @param refusals takes the reason for a rejection, for the member's audit log.
+     * @param refusals takes the reason for a rejection, for the member's audit log. Calling it makes a replacement
+     *     count as a rejection.
      * @return {@code request} itself to allow it; another buffer, whose entire content replaces the request; or null to
-     *     drop the request without a reply, which leaves the client waiting.
+     *     drop the request. A dropped command fails, and a dropped query leaves the client waiting.
      */
     default DirectBuffer authorize(
         final Caller caller,
@@ -145,7 +147,7 @@ public interface StateLimit
      * @param request  a buffer that contains the command or query.
      * @param refusals takes the reason for a rejection, for the member's audit log.
      * @return {@code request} itself to allow it; another request, which the state machine rejects or executes in part;
-     *         or null, the default, to drop it without a reply.
+     *         or null, the default, to drop it.
      */
     default DirectBuffer confined(
         final String prefix,

@@ -94,6 +94,9 @@ public class SynodException extends IllegalStateException implements SynodFailur
             case (int)Appender.CONDITION_TOO_OLD -> Reason.CONDITION_TOO_OLD;
             case (int)Appender.CONDITION_BEYOND_END -> Reason.INVALID_POSITION;
             case (int)Appender.UNSUPPORTED -> Reason.UNSUPPORTED;
+            case (int)Appender.AFTER_GAP -> Reason.AFTER_GAP;
+            case (int)Appender.NOT_PERMITTED -> Reason.NOT_PERMITTED;
+            case (int)Appender.LIMIT_REACHED -> Reason.LIMIT_REACHED;
             default -> throw new IllegalArgumentException(code + " is not a failure code of an Appender");
         };
     }

@@ -11,6 +11,7 @@ import io.synod.annotation.Internal;
 import io.synod.protocol.CommandList;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Proposal;
+import io.synod.protocol.Rejection;
 import io.synod.session.ProducerState;
 import io.synod.transport.client.AckRuns;
 import io.synod.transport.client.AnswerPart;
@@ -26,13 +27,10 @@ import io.synod.transport.client.SessionEnd;
 @Internal
 public final class ClientCore extends MemberCore
 {
-    public static final AckHandler NO_COMMANDS = (requestId, sequence, durability) ->
-    {
-    };
+    /** For a connection that has no commands, or that is closing and has reported them. */
+    public static final AckHandler NO_COMMANDS = NoRequests.INSTANCE;
 
-    public static final AnswerHandler NO_QUERIES = (queryId, sequence, buffer, offset, length) ->
-    {
-    };
+    public static final AnswerHandler NO_QUERIES = NoRequests.INSTANCE;
 
     /** The result of an atomic append if the leader's release does not support atomic appends. */
     public static final long UNSUPPORTED = -100;
@@ -87,6 +85,19 @@ public final class ClientCore extends MemberCore
     public static ClientCore withoutCommands(final MemberLinks links, final ClientTimes times, final long seed)
     {
         return new ClientCore(links, times, Members.NOBODY, 1, 2 * RequestWindow.HEAD_LENGTH, 0, seed);
+    }
+
+    /** The code of {@link Appender} for a {@link Rejection}. */
+    public static long codeOf(final long rejection)
+    {
+        return switch (Rejection.kind(rejection))
+        {
+            case Rejection.CONFLICT -> Appender.CONFLICT;
+            case Rejection.TOO_OLD -> Appender.CONDITION_TOO_OLD;
+            case Rejection.BEYOND_END -> Appender.CONDITION_BEYOND_END;
+            default ->
+                Rejection.cause(rejection) == Rejection.NOT_PERMITTED ? Appender.NOT_PERMITTED : Appender.LIMIT_REACHED;
+        };
     }
 
     /** Opens a session when there is a leader, and another one whenever it ends. */
@@ -356,7 +367,7 @@ public final class ClientCore extends MemberCore
         {
             // End the session, because another cluster has replaced the original one. The new cluster may lack
             // acknowledged commands, and may have given this session id to another client.
-            onSessionClosed(memberId, sessionId(), SessionEnd.UNKNOWN);
+            endSession(SessionEnd.UNKNOWN);
             queries.onClusterReplaced();
         }
         final boolean wasServing = members.isServing(memberId);
@@ -443,10 +454,38 @@ public final class ClientCore extends MemberCore
     @Override
     public void onSessionClosed(final int memberId, final long session, final int reason)
     {
-        if (session != sessionId())
+        // The leader may know the outcomes that this member has forgotten.
+        final boolean awaitsLeader = commands.isInDoubt() && memberId != members.leader();
+        if (session == sessionId() && !(reason == SessionEnd.UNKNOWN && awaitsLeader))
+        {
+            endSession(reason);
+        }
+    }
+
+    @Override
+    public void onSessionExpired(final int memberId, final long session, final long lastRequestId)
+    {
+        // Until a member has sent its state, it may belong to a cluster that has replaced the session's.
+        if (session != sessionId() || !members.isServing(memberId))
         {
             return;
         }
+        if (commands.isInDoubt() && lastRequestId > commands.acknowledgedNumber() &&
+            sender.wasSent(sender.requestId(lastRequestId)))
+        {
+            // The response to the next keep-alive has the missing acknowledgements.
+            commands.onAnswersLost();
+            return;
+        }
+        if (lastRequestId == commands.acknowledgedNumber())
+        {
+            sender.forgetSent();
+        }
+        endSession(SessionEnd.EXPIRED);
+    }
+
+    private void endSession(final int reason)
+    {
         wasAtomicRejected = rejectsAtomicAppend(reason);
         sender.end();
         sessionRequest.renew();

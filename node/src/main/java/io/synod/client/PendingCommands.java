@@ -16,9 +16,9 @@ import io.synod.transport.client.RequestEncoder;
  * Tracks a client's commands until their outcomes and the state machine's answers have been reported. Commands are sent
  * to the leader in order, and resent until they are acknowledged.
  * <p>
- * If a session ends early, the outcome of the requests sent in it stays unknown. Unsent requests go to the next
- * session. A producer has no unknown outcomes, because it learns which requests were stored when its next session
- * opens.
+ * If a session expires, the members report which requests it has stored, and the others go to the next session. If
+ * they cannot, the outcome of the sent requests stays unknown, and the unsent ones are refused, because they would pass
+ * a gap. A producer has no unknown outcomes, because it learns which requests were stored when its next session opens.
  */
 final class PendingCommands
 {
@@ -268,7 +268,7 @@ final class PendingCommands
             }
             for (int i = 0; i < size; i++)
             {
-                done(window.firstRequestId(), producer.sequenceOf(number + i), Acknowledged.WRITTEN);
+                finish(producer.sequenceOf(number + i), Acknowledged.WRITTEN);
             }
             number += size;
         }
@@ -296,55 +296,51 @@ final class PendingCommands
     /** Completes the oldest request or atomic append, which is one entry and so needs one acknowledgement. */
     private void acknowledgeFirst(final long firstSequence, final Acknowledged durability)
     {
-        if (Rejection.isRejection(firstSequence))
-        {
-            rejectFirst(firstSequence);
-            return;
-        }
         for (int i = 0, size = window.atomicSize(window.firstRequestId()); i < size; i++)
         {
             if (producer != null)
             {
                 producer.onAcknowledged(firstSequence + i);
             }
-            done(window.firstRequestId(), firstSequence + i, durability);
+            // The rejection of an atomic append is that of its first request.
+            finish(Rejection.isRejection(firstSequence) ? firstSequence : firstSequence + i, durability);
         }
     }
 
-    private void rejectFirst(final long rejection)
+    /** Removes the oldest request, and reports its sequence or its {@link Rejection}. */
+    private void finish(final long outcome, final Acknowledged durability)
     {
-        final long code = switch (Rejection.kind(rejection))
-        {
-            case Rejection.CONFLICT -> Appender.CONFLICT;
-            case Rejection.TOO_OLD -> Appender.CONDITION_TOO_OLD;
-            default -> Appender.CONDITION_BEYOND_END;
-        };
-        for (int left = window.atomicSize(window.firstRequestId()); left > 0; left--)
-        {
-            final long rejectedId = window.firstRequestId();
-            final int length = window.length(rejectedId);
-            window.removeFirst();
-            sender.onAcknowledged(length, nowNs);
-            outcomes.put(rejectedId, code);
-            answers.markDone(rejectedId, nowNs);
-            if (code == Appender.CONFLICT)
-            {
-                handler.onConflict(rejectedId, Rejection.sequence(rejection));
-            }
-            else
-            {
-                handler.onRefused(rejectedId, code);
-            }
-        }
-    }
-
-    private void done(final long requestId, final long sequence, final Acknowledged durability)
-    {
+        final long requestId = window.firstRequestId();
         final int length = window.length(requestId);
         window.removeFirst();
         sender.onAcknowledged(length, nowNs);
-        outcomes.put(requestId, sequence);
-        handler.onAck(requestId, sequence, durability);
+        if (Rejection.isRejection(outcome))
+        {
+            reject(requestId, outcome);
+            return;
+        }
+        outcomes.put(requestId, outcome);
+        handler.onAck(requestId, outcome, durability);
+    }
+
+    private void reject(final long requestId, final long rejection)
+    {
+        final long code = ClientCore.codeOf(rejection);
+        outcomes.put(requestId, code);
+        if (Rejection.substitute(rejection) != 0)
+        {
+            handler.onReplaced(requestId, Rejection.substitute(rejection), code);
+            return;
+        }
+        answers.markDone(requestId, nowNs);
+        if (code == Appender.CONFLICT)
+        {
+            handler.onConflict(requestId, Rejection.sequence(rejection));
+        }
+        else
+        {
+            handler.onRefused(requestId, code);
+        }
     }
 
     void onResult(
@@ -367,7 +363,7 @@ final class PendingCommands
     {
         final long id = sender.requestId(requestId);
         // A rejected request has such an answer too, which may arrive first. A real one is asked for again.
-        final boolean mayBeRejected = id >= window.firstRequestId() && window.isTagged(id);
+        final boolean mayBeRejected = id >= window.firstRequestId();
         if (id < window.nextRequestId() && !mayBeRejected && answers.markDone(id, nowNs))
         {
             handler.onSkipped(id);
@@ -402,18 +398,35 @@ final class PendingCommands
         answers.reportLost(Math.min(sender.requestId(throughRequest), window.firstRequestId() - 1), handler, nowNs);
     }
 
+    /** Whether a request was sent, and has no outcome, which only its session can tell. */
+    boolean isInDoubt()
+    {
+        return producer == null && !window.isEmpty() && sender.wasSent(window.firstRequestId());
+    }
+
+    /** The number within the session of the last request that has its outcome; 0 if there is none. */
+    long acknowledgedNumber()
+    {
+        return sender.numberOf(window.firstRequestId()) - 1;
+    }
+
     /** Reports the missing answers as lost and, except for a producer, the outcomes of sent requests as unknown. */
     void onSessionEnded()
     {
         // Members discard a session's answers when it ends.
         onAnswersLost();
-        while (producer == null && !window.isEmpty() && sender.wasSent(window.firstRequestId()))
+        final boolean leavesGap = isInDoubt();
+        while (isInDoubt())
         {
             final long requestId = window.firstRequestId();
             window.removeFirst();
             outcomes.put(requestId, Appender.UNKNOWN);
             answers.markDone(requestId, nowNs);
             handler.onUnknown(requestId);
+        }
+        if (leavesGap)
+        {
+            refuseAll(Appender.AFTER_GAP);
         }
     }
 }

@@ -138,6 +138,12 @@ final class RequestSender
         return requestId <= sentThrough;
     }
 
+    /** Called when the session has ended, and none of the waiting requests is in the log. */
+    void forgetSent()
+    {
+        sentThrough = window.firstRequestId() - 1;
+    }
+
     boolean hasSentAnything()
     {
         return sentThrough > sessionBase;

@@ -84,6 +84,12 @@ final class ClientCallbacks implements MemberServices
     }
 
     @Override
+    public boolean requireRefusals()
+    {
+        return level.require(FeatureLevel.RELEASE_2_0);
+    }
+
+    @Override
     public long sessionOwner()
     {
         return links.sessionOwner(clusterVersion());

@@ -3,6 +3,7 @@ package io.synod.server;
 
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 import org.agrona.DirectBuffer;
 
@@ -11,6 +12,7 @@ import io.synod.protocol.Proposal;
 import io.synod.protocol.Rejection;
 import io.synod.protocol.Role;
 import io.synod.replica.Replica;
+import io.synod.transport.client.MemberState;
 
 /**
  * Offers clients' commands to the replica, subject to the limits on rate, requests in flight and state size. If the
@@ -34,6 +36,8 @@ final class ClientAppends
     private final CommandSubstitution.Check taggedAdmission;
     private final boolean isNamedLog;
     private long commands;
+    /** Whether the current request stands for one that the client's credentials do not allow. */
+    private boolean isDenied;
 
     ClientAppends(
         final Replica replica,
@@ -103,9 +107,7 @@ final class ClientAppends
             return onNoCapacity(connection, requestId, nowNs);
         }
         final long result = requestId > connection.ackedThrough + windowOf(connection) ?
-            replies.tooMany(sessionId) : isTagged ? offerTagged(connection, requestId, buffer, offset, length) :
-            count == 1 ? offer(sessionId, requestId, buffer, offset, length) :
-            offerAll(connection, requestId, buffer, offset, length);
+            replies.tooMany(sessionId) : admit(connection, requestId, count, isTagged, buffer, offset, length);
         if (result > 0)
         {
             commands += Rejection.isRejection(result) ? 0 : count;
@@ -126,6 +128,33 @@ final class ClientAppends
         }
         return result == Proposal.WINDOW_FULL ?
             onNoCapacity(connection, requestId, nowNs) : onNotTaken(connection, sessionId, result, nowNs);
+    }
+
+    /** See {@link DeniedAppends#onAppendDenied}. */
+    boolean appendDenied(
+        final long connectionId,
+        final long sessionId,
+        final long requestId,
+        final int count,
+        final boolean isTagged,
+        final DirectBuffer substitute,
+        final long nowNs)
+    {
+        final Connection connection = connections.served(connectionId);
+        if (connection == null || substitute == null && !recordsRefusals(connection))
+        {
+            return true;
+        }
+        isDenied = true;
+        try
+        {
+            final int length = substitute == null ? 0 : substitute.capacity();
+            return append(connectionId, sessionId, requestId, count, isTagged, substitute, 0, length, nowNs);
+        }
+        finally
+        {
+            isDenied = false;
+        }
     }
 
     /** See {@link io.synod.transport.client.RunInbox}. Only continues what {@link #append} has just accepted. */
@@ -205,46 +234,74 @@ final class ClientAppends
     }
 
     /**
-     * Offers a command. If the limit on the state's size rejects it, the leader offers a substitute command instead.
-     * The substitute records the rejection in the log, so that a later leader cannot execute the command.
+     * Offers a request, unless the client's rights or the limit on the state's size refuse it. The log then records the
+     * refusal, so that a later leader cannot execute the request, and reports the same outcome.
      */
-    private long offer(
-        final long sessionId, final long requestId, final DirectBuffer buffer, final int offset, final int length)
+    private long admit(
+        final Connection connection,
+        final long requestId,
+        final int count,
+        final boolean isTagged,
+        final DirectBuffer buffer,
+        final int offset,
+        final int length)
     {
-        final DirectBuffer refusal =
-            replica.role() == Role.LEADER ? services.refusalOf(buffer, offset, length) : null;
-        return refusal == null ? replica.offer(sessionId, requestId, buffer, offset, length) :
-            replica.offer(sessionId, requestId, refusal, 0, refusal.capacity());
-    }
-
-    private long offerAll(
-        final Connection connection, final long requestId, final DirectBuffer list, final int offset, final int length)
-    {
-        final DirectBuffer admitted =
-            replica.role() == Role.LEADER ? CommandSubstitution.in(list, offset, length, admission) : list;
-        final long result = admitted == list ? replica.offerAll(connection.sessionId, requestId, list, offset, length) :
-            replica.offerAll(connection.sessionId, requestId, admitted, 0, admitted.capacity());
-        // Close the session if substitutes for rejected commands have made the list too long. The client cannot know
-        // that, and would resend the list forever.
-        connection.isCloseWanted |= result == Proposal.TOO_LONG;
-        return result;
-    }
-
-    private long offerTagged(
-        final Connection connection, final long requestId, final DirectBuffer list, final int offset, final int length)
-    {
-        if (replica.role() != Role.LEADER || !services.requireSubjects())
+        if (replica.role() != Role.LEADER || isTagged && !services.requireSubjects())
         {
             // The member's state then tells the client which of the two is the case.
             return Proposal.NOT_LEADER;
         }
-        final DirectBuffer checked =
-            services.checksCommands() ? CommandSubstitution.in(list, offset, length, taggedAdmission) : list;
-        final long outcome = replica.offerTagged(connection.sessionId, requestId,
-            checked, checked == list ? offset : 0, checked == list ? length : checked.capacity());
-        // As in offerAll.
-        connection.isCloseWanted |= outcome == Proposal.TOO_LONG;
-        return outcome;
+        final DirectBuffer admitted = buffer == null ? null :
+            !isTagged && count == 1 ? admission.apply(buffer, offset, length) :
+            !services.checksCommands() ? buffer :
+            CommandSubstitution.in(buffer, offset, length, isTagged ? taggedAdmission : admission);
+        return admitted == buffer && !isDenied ? offer(connection, requestId, count, isTagged, buffer, offset, length) :
+            refuse(connection, requestId, count, isTagged, admitted);
+    }
+
+    /** A single command gets its substitute, whose answer explains the refusal. An atomic append stores nothing. */
+    private long refuse(
+        final Connection connection,
+        final long requestId,
+        final int count,
+        final boolean isTagged,
+        final DirectBuffer substitute)
+    {
+        final int cause = isDenied ? Rejection.NOT_PERMITTED : Rejection.LIMIT_REACHED;
+        final LongSupplier offer =
+            () -> offer(connection, requestId, count, isTagged, substitute, 0, substitute.capacity());
+        if (!recordsRefusals(connection))
+        {
+            return offer.getAsLong();
+        }
+        return substitute == null || count > 1 ?
+            replica.refuse(connection.sessionId, requestId, count, cause) : replica.offerSubstitute(cause, offer);
+    }
+
+    private boolean recordsRefusals(final Connection connection)
+    {
+        return connection.version >= MemberState.OUTCOMES_SINCE_VERSION && services.requireRefusals();
+    }
+
+    private long offer(
+        final Connection connection,
+        final long requestId,
+        final int count,
+        final boolean isTagged,
+        final DirectBuffer buffer,
+        final int offset,
+        final int length)
+    {
+        if (!isTagged && count == 1)
+        {
+            return replica.offer(connection.sessionId, requestId, buffer, offset, length);
+        }
+        final long result = isTagged ? replica.offerTagged(connection.sessionId, requestId, buffer, offset, length) :
+            replica.offerAll(connection.sessionId, requestId, buffer, offset, length);
+        // Close the session if replacements have made the list too long. The client cannot know that, and would resend
+        // the list forever.
+        connection.isCloseWanted |= result == Proposal.TOO_LONG;
+        return result;
     }
 
     private boolean onNotTaken(final Connection connection, final long sessionId, final long result, final long nowNs)

@@ -30,7 +30,7 @@ import io.synod.transport.client.SkipRequest;
  * command is acknowledged once it appears in the session table, which reflects only decided entries. So nothing has to
  * be undone when leadership is lost. Runs on the replica thread, with no sockets and no clock.
  */
-public final class ClientService implements RunInbox
+public final class ClientService implements RunInbox, DeniedAppends
 {
     private static final int STEPS_PER_TIMEOUT = 10;
 
@@ -199,7 +199,11 @@ public final class ClientService implements RunInbox
             {
                 connections.use(connection, sessionId, replies);
                 connection.isClosedDue |= replies.isClosed(sessionId);
-                if (!replies.isClosed(sessionId))
+                if (replies.isClosed(sessionId))
+                {
+                    connection.confirmedThrough = ackedThrough;
+                }
+                else
                 {
                     services.onAnswersTaken(sessionId, ackedThrough);
                 }
@@ -349,6 +353,18 @@ public final class ClientService implements RunInbox
     {
         final int commands = CommandList.count(list, offset, length);
         return appends.append(connectionId, sessionId, requestId, commands, true, list, offset, length, nowNs);
+    }
+
+    @Override
+    public boolean onAppendDenied(
+        final long connectionId,
+        final long sessionId,
+        final long requestId,
+        final int count,
+        final boolean isTagged,
+        final DirectBuffer substitute)
+    {
+        return appends.appendDenied(connectionId, sessionId, requestId, count, isTagged, substitute, nowNs);
     }
 
     @Override

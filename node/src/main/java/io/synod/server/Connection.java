@@ -54,6 +54,8 @@ final class Connection
     boolean isWide;
     boolean isExpectedDue;
     boolean isClosedDue;
+    /** Once the session has ended: the last request whose outcome the client has; -1 until it has reported that. */
+    long confirmedThrough = -1;
     boolean isCloseWanted;
 
     private final PendingProposal[] proposals = new PendingProposal[PendingProposal.Kind.values().length];
@@ -170,6 +172,7 @@ final class Connection
             dropped.clear();
             isExpectedDue = false;
             isClosedDue = false;
+            confirmedThrough = -1;
             isCloseWanted = false;
         }
     }

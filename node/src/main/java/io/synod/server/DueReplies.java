@@ -9,6 +9,7 @@ import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.Proposal;
 import io.synod.protocol.Role;
 import io.synod.replica.Replica;
+import io.synod.session.ExpiredSessions.Outcomes;
 import io.synod.session.SessionTable;
 import io.synod.transport.client.AckRuns;
 import io.synod.transport.client.ClusterMembers;
@@ -203,8 +204,41 @@ final class DueReplies
 
     private int sendClosed(final Connection connection)
     {
-        connection.isClosedDue = !connection.answers.sendSessionClosed(connection.sessionId, SessionEnd.UNKNOWN);
+        final Outcomes expired = replica.sessions().expired().find(connection.sessionId);
+        connection.isClosedDue = expired != null && connection.version >= MemberState.OUTCOMES_SINCE_VERSION ?
+            !sendExpired(connection, expired) : !sendUnknown(connection);
         return connection.isClosedDue ? 0 : 1;
+    }
+
+    private static boolean sendUnknown(final Connection connection)
+    {
+        return connection.answers.sendSessionClosed(connection.sessionId, SessionEnd.UNKNOWN);
+    }
+
+    /** Sends the acknowledgements that the client lacks, and then where its session ends. False under back pressure. */
+    private boolean sendExpired(final Connection connection, final Outcomes expired)
+    {
+        final long last = expired.lastRequestId();
+        while (connection.confirmedThrough >= 0 && connection.confirmedThrough < last)
+        {
+            long requestId = connection.confirmedThrough + 1;
+            if (expired.sequenceOf(requestId) == 0)
+            {
+                return sendUnknown(connection);
+            }
+            runs.start(connection.sessionId, config.durability());
+            while (requestId <= last &&
+                runs.addRun(requestId, expired.sequenceOf(requestId), (int)expired.restOfRun(requestId)))
+            {
+                requestId = runs.lastRequestId() + 1;
+            }
+            if (!connection.answers.sendAcks(runs))
+            {
+                return false;
+            }
+            connection.confirmedThrough = runs.lastRequestId();
+        }
+        return connection.answers.sendSessionExpired(connection.sessionId, last);
     }
 
     /** Whether the leader or the membership has changed since the last call, so that clients must be notified. */

@@ -44,6 +44,12 @@ public interface MemberServices
         return false;
     }
 
+    /** As {@link #requireSubjects}, for the entries that record why a command was refused. */
+    default boolean requireRefusals()
+    {
+        return false;
+    }
+
     /** The protocol version that all members have reached; 0 while it is unknown. */
     default int clusterVersion()
     {

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 
 import io.synod.Caller;
+import io.synod.protocol.CommandList;
 import io.synod.protocol.SubscriptionDescriptor;
 import io.synod.session.ProducerClaim;
 import io.synod.support.SubjectFilter;
@@ -69,12 +70,14 @@ public final class RightsCheck implements RunInbox
     private final Authorizer authorizer;
     private final Consumer<String> orders;
     private final Consumer<String> refusals;
-    private final Consumer<String> reasons = this::refuse;
+    private final Consumer<String> reasons = this::deny;
     private final CommandSubstitution.Check commands =
         (buffer, offset, length) -> authorized(buffer, offset, length, true);
     private final CommandSubstitution.Check taggedCommands = CommandSubstitution.ofTagged(commands);
     /** The sender of the request being checked. */
     private Sender sender;
+    /** Whether the state machine has given a reason to reject that request. */
+    private boolean isDenied;
 
     /**
      * @param senders    supplies the sender of the current request.
@@ -106,6 +109,12 @@ public final class RightsCheck implements RunInbox
         return false;
     }
 
+    private void deny(final String why)
+    {
+        isDenied = true;
+        refuse(why);
+    }
+
     private String where()
     {
         return scope == LogScope.DEFAULT ? "" : " on " + scope;
@@ -115,6 +124,7 @@ public final class RightsCheck implements RunInbox
     private boolean begin(final long connectionId)
     {
         sender = senders.get();
+        isDenied = false;
         // A sender has no grants if its handshake expired while the frame was still queued. Drop such a frame, even if
         // it only opens a connection.
         return !sender.party().grants().list().isEmpty() &&
@@ -227,11 +237,24 @@ public final class RightsCheck implements RunInbox
         final int offset,
         final int length)
     {
-        final DirectBuffer allowed =
-            begin(connectionId) && mayUse(sessionId) ? authorized(buffer, offset, length, true) : null;
+        if (!begin(connectionId) || !mayUse(sessionId))
+        {
+            return true;
+        }
+        final DirectBuffer allowed = authorized(buffer, offset, length, true);
+        if (isRefused(buffer, allowed) && next instanceof DeniedAppends denied)
+        {
+            return denied.onAppendDenied(connectionId, sessionId, requestId, 1, false, allowed);
+        }
         final boolean isSame = allowed == buffer;
         return allowed == null || next.onAppend(connectionId, sessionId, requestId,
             allowed, isSame ? offset : 0, isSame ? length : allowed.capacity());
+    }
+
+    /** Whether the state machine has refused a request. A replacement without a reason only restricts it. */
+    private boolean isRefused(final DirectBuffer request, final DirectBuffer allowed)
+    {
+        return allowed == null || allowed != request && isDenied;
     }
 
     /** The commands of a client with credentials are authorized one by one. */
@@ -273,8 +296,16 @@ public final class RightsCheck implements RunInbox
         final int offset,
         final int length)
     {
-        final DirectBuffer allowed =
-            begin(connectionId) && mayUse(sessionId) ? CommandSubstitution.in(list, offset, length, commands) : null;
+        if (!begin(connectionId) || !mayUse(sessionId))
+        {
+            return true;
+        }
+        final DirectBuffer allowed = CommandSubstitution.in(list, offset, length, commands);
+        if (isRefused(list, allowed) && next instanceof DeniedAppends denied)
+        {
+            return denied.onAppendDenied(
+                connectionId, sessionId, requestId, CommandList.count(list, offset, length), false, allowed);
+        }
         final boolean isSame = allowed == list;
         return allowed == null || next.onAppendAtomic(
             connectionId, sessionId, requestId, allowed, isSame ? offset : 0, isSame ? length : allowed.capacity());
@@ -289,8 +320,16 @@ public final class RightsCheck implements RunInbox
         final int offset,
         final int length)
     {
-        final DirectBuffer allowed = begin(connectionId) && mayUse(sessionId) ?
-            CommandSubstitution.in(list, offset, length, taggedCommands) : null;
+        if (!begin(connectionId) || !mayUse(sessionId))
+        {
+            return true;
+        }
+        final DirectBuffer allowed = CommandSubstitution.in(list, offset, length, taggedCommands);
+        if (isRefused(list, allowed) && next instanceof DeniedAppends denied)
+        {
+            return denied.onAppendDenied(
+                connectionId, sessionId, requestId, CommandList.count(list, offset, length), true, allowed);
+        }
         final boolean isUnchanged = allowed == list;
         return allowed == null || next.onAppendTagged(connectionId, sessionId, requestId,
             allowed, isUnchanged ? offset : 0, isUnchanged ? length : allowed.capacity());

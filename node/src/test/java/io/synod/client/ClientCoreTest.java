@@ -243,17 +243,46 @@ final class ClientCoreTest
     }
 
     @Test
-    void whatWasSentInASessionThatEndedIsUnknownAndTheRestGoesIntoTheNext()
+    void whatWasSentInAForgottenSessionIsUnknownAndTheRestIsRefused()
     {
         open(NONCE, 7);
         offer(6);
-        said.take();
 
         core.onSessionClosed(1, 7, SessionEnd.UNKNOWN);
+        assertEquals(List.of(), outcomes, "the leader may know more");
+        core.onSessionClosed(0, 7, SessionEnd.UNKNOWN);
         core.onAcks(0, acks(7, 1, 11, 2));
-        assertEquals(List.of("1 unknown", "2 unknown", "3 unknown", "4 unknown"), outcomes);
+
+        assertEquals(List.of("1 unknown", "2 unknown", "3 unknown", "4 unknown", "5 refused: " + Appender.AFTER_GAP,
+            "6 refused: " + Appender.AFTER_GAP), outcomes);
         assertEquals(Appender.UNKNOWN, core.outcomeOf(1));
-        assertEquals(Appender.PENDING, core.outcomeOf(5));
+    }
+
+    @Test
+    void anExpiredSessionThatEndsBeforeAnAcknowledgedRequestIsNotResumed()
+    {
+        open(NONCE, 7);
+        offer(3);
+        core.onAcks(0, acks(7, 1, 11, 2));
+
+        core.onSessionExpired(0, 7, 1);
+
+        assertEquals(List.of("1 at 11", "2 at 12", "3 unknown"), outcomes);
+    }
+
+    @Test
+    void whatAnExpiredSessionHasNotStoredGoesIntoTheNext()
+    {
+        open(NONCE, 7);
+        offer(6);
+        core.onSessionExpired(0, 7, 4);
+        assertEquals(7, core.sessionId(), "four acknowledgements are missing");
+        core.onAcks(0, acks(7, 1, 11, 4));
+        pass(1);
+        assertTrue(said.take().contains("0: append 7 6"));
+
+        core.onSessionExpired(0, 7, 4);
+        assertEquals(List.of("1 at 11", "2 at 12", "3 at 13", "4 at 14"), outcomes);
 
         pass(1);
         assertEquals(List.of("0: open " + (NONCE + 1)), said.take());

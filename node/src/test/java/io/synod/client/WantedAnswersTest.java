@@ -15,7 +15,6 @@ import io.synod.protocol.Ballot;
 import io.synod.transport.client.AckRuns;
 import io.synod.transport.client.AnswerPart;
 import io.synod.transport.client.MemberState;
-import io.synod.transport.client.SessionEnd;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -242,8 +241,8 @@ final class WantedAnswersTest
         answer(0, 2);
         said.take();
 
-        core.onSessionClosed(0, SESSION, SessionEnd.UNKNOWN);
-        assertEquals(List.of("2 answered", "1 lost", "3 unknown", "4 unknown"), outcomes.subList(0, 4));
+        core.onSessionExpired(0, SESSION, 2);
+        assertEquals(List.of("2 answered", "1 lost"), outcomes);
         pass(1);
         core.onSessionOpened(0, 10, 20);
         pass(1);

@@ -166,7 +166,7 @@ final class CallLedger
             new AssertionError(call.toString(), cause));
         final boolean isExpected = switch (failure.reason())
         {
-            case CLOSED, BACK_PRESSURED, UNKNOWN_OUTCOME, RESULT_LOST -> true;
+            case CLOSED, BACK_PRESSURED, UNKNOWN_OUTCOME, RESULT_LOST, AFTER_GAP -> true;
             default -> call.isTooLong && failure.reason() == Reason.TOO_LONG;
         };
         if (!isExpected)

@@ -21,6 +21,7 @@ import org.agrona.IoUtil;
 import io.synod.Listener;
 import io.synod.OrderedLog;
 import io.synod.Start;
+import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.support.Causes;
 
@@ -139,7 +140,8 @@ final class CarelessApplication
     {
         return thrown instanceof OnPurpose || thrown instanceof InterruptedException ||
             thrown instanceof CancellationException || Causes.hasReason(thrown, Reason.CLOSED) ||
-            Causes.hasReason(thrown, Reason.INTERRUPTED);
+            Causes.hasReason(thrown, Reason.INTERRUPTED) ||
+            thrown instanceof SynodException && thrown.getMessage().startsWith("close could not store");
     }
 
     /** Blocks as a slow application does, but not beyond the end of the round. */
@@ -208,7 +210,7 @@ final class CarelessApplication
             finish();
             for (int i = MEMBERS; i < LOGS; i++)
             {
-                logs.get(i).log.close();
+                attempt(logs.get(i).log::close);
             }
         }
     }
@@ -264,8 +266,9 @@ final class CarelessApplication
     private void closeTwice(final int index)
     {
         final OrderedLog log = logs.get(index).log;
-        final CompletableFuture<Void> other = CompletableFuture.runAsync(log::close, task -> new Thread(task).start());
-        log.close();
+        final CompletableFuture<Void> other =
+            CompletableFuture.runAsync(() -> attempt(log::close), task -> new Thread(task).start());
+        attempt(log::close);
         other.join();
         if (log instanceof SynodNode node)
         {

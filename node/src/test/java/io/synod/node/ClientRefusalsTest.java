@@ -213,11 +213,10 @@ final class ClientRefusalsTest
             });
 
             final CompletableFuture<Long> refused = client.append(new byte[limit + 1]);
-            final CompletableFuture<Long> next = client.append(new byte[limit]);
-            assertEquals(2, next.get());
             final String message = assertThrows(ExecutionException.class, refused::get).getCause().getMessage();
             assertTrue(message.contains((limit + 1) + " bytes") && message.contains("=" + limit), message);
             assertTrue(message.contains("transport.requestTermLength"), message);
+            assertEquals(2, client.append(new byte[limit]).get());
         }
     }
 }

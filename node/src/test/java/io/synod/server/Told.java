@@ -93,6 +93,12 @@ final class Told implements ReplyOutbox
     }
 
     @Override
+    public boolean sendSessionExpired(final long sessionId, final long lastRequestId)
+    {
+        return tell("expired " + sessionId + " after " + lastRequestId);
+    }
+
+    @Override
     public boolean sendResult(
         final long sessionId,
         final long requestId,

@@ -20,7 +20,8 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  * </pre>
  * <p>
  * The flags are 0, except that the first command of a batch with subjects has 1. A batch for a filtered subscription
- * also has <i>skips</i>, which are headers with the flags 2. Each stands for {@code requestId} commands.
+ * also has <i>skips</i>, which are headers with the flags 2. Each stands for {@code requestId} commands. The
+ * second byte of the flags is 0, unless the command is the substitute for a refused one: see {@link #substitution}.
  * <p>
  * All fields are little-endian. This class also defines the bodies of session entries, shown with their lengths in
  * bytes. A {@link EntryKind#SESSION_CLOSE} body is {@code sessionId(8) reason(4) zero(4)}. A {@link
@@ -46,6 +47,7 @@ public final class BatchDescriptor
     private static final int REQUEST_ID_OFFSET = 8;
     private static final int LENGTH_OFFSET = 16;
     private static final int SUBJECT_OFFSET = 20;
+    private static final int SUBSTITUTION_OFFSET = 22;
     private static final int HAS_SUBJECTS = 1;
     private static final int SKIP = 2;
 
@@ -88,7 +90,19 @@ public final class BatchDescriptor
 
     private static int flags(final DirectBuffer buffer, final int offset)
     {
-        return buffer.getInt(offset + SUBJECT_OFFSET, LITTLE_ENDIAN) >>> Byte.SIZE;
+        return buffer.getInt(offset + SUBJECT_OFFSET, LITTLE_ENDIAN) >>> Byte.SIZE & 0xff_00_ff;
+    }
+
+    /** Why the leader has stored this command in place of the client's: a cause of {@link Rejection}, or 0. */
+    public static int substitution(final DirectBuffer buffer, final int offset)
+    {
+        return buffer.getByte(offset + SUBSTITUTION_OFFSET) & 0xff;
+    }
+
+    /** Sets the {@link #substitution} of a command that was just written. Members before 2.0.0 accept only 0. */
+    public static void putSubstitution(final MutableDirectBuffer buffer, final int offset, final int cause)
+    {
+        buffer.putByte(offset + SUBSTITUTION_OFFSET, (byte)cause);
     }
 
     /** Whether an entry may have commands with subjects. Releases before 1.1.0 cannot read those. */
@@ -144,6 +158,12 @@ public final class BatchDescriptor
         buffer.putInt(offset + 12, 0, LITTLE_ENDIAN);
     }
 
+    /** The reason in a {@link EntryKind#SESSION_CLOSE} entry. */
+    public static int closeReason(final Entry entry)
+    {
+        return entry.buffer().getInt(entry.offset() + 8, LITTLE_ENDIAN);
+    }
+
     /** Returns the owner of the session that an entry opens, or 0 if it has none. */
     public static long owner(final Entry entry)
     {
@@ -197,6 +217,7 @@ public final class BatchDescriptor
             }
             final int flags = flags(buffer, offset + at);
             if (flags != 0 && (flags != HAS_SUBJECTS || at > 0) ||
+                substitution(buffer, offset + at) > Rejection.LIMIT_REACHED ||
                 subjectLength(buffer, offset + at) > 0 && flags(buffer, offset) != HAS_SUBJECTS)
             {
                 return false;

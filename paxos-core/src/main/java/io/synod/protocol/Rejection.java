@@ -9,7 +9,7 @@ import io.synod.annotation.Internal;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * Why a conditional append has failed. A rejection is a number from 2^61 on, which takes the place of the request's
+ * Why the leader has not stored a command. A rejection is a number from 2^61 on, which takes the place of the request's
  * sequence in the session table, in snapshots and in acknowledgements. A retry therefore gets the same rejection from
  * any leader.
  * <p>
@@ -27,9 +27,18 @@ public final class Rejection
     public static final int TOO_OLD = 1;
     /** The log ends at the rejection's sequence, which is before that of the condition. */
     public static final int BEYOND_END = 2;
+    /** The command was refused for a {@link #cause}. The log may have a substitute for it. Since 2.0.0. */
+    public static final int REFUSED = 3;
+
+    /** A cause: the client's credentials do not allow the command. */
+    public static final int NOT_PERMITTED = 1;
+    /** A cause: the command would make the state too large. */
+    public static final int LIMIT_REACHED = 2;
 
     private static final int MARK_BIT = 61;
     private static final int KIND_BIT = 59;
+    private static final int CAUSE_BIT = 57;
+    private static final int SUBSTITUTE_BIT = 56;
     private static final int NUMBER_OFFSET = 16;
     private static final int COUNT_OFFSET = 24;
 
@@ -40,6 +49,30 @@ public final class Rejection
     public static long of(final int kind, final long sequence)
     {
         return 1L << MARK_BIT | (long)kind << KIND_BIT | sequence;
+    }
+
+    /** The rejection of a refused command that has no substitute. */
+    public static long ofCause(final int cause)
+    {
+        return of(REFUSED, (long)cause << CAUSE_BIT);
+    }
+
+    /** The rejection of a command whose substitute has this sequence. For the cause 0, just the sequence. */
+    public static long ofSubstitute(final int cause, final long sequence)
+    {
+        return cause == 0 ? sequence : ofCause(cause) | 1L << SUBSTITUTE_BIT | sequence;
+    }
+
+    public static int cause(final long refusal)
+    {
+        return (int)(refusal >>> CAUSE_BIT) & 3;
+    }
+
+    /** The sequence of a refused command's substitute; 0 if there is none, or the rejection is of another kind. */
+    public static long substitute(final long rejection)
+    {
+        return kind(rejection) == REFUSED && (rejection >>> SUBSTITUTE_BIT & 1) == 1 ?
+            rejection & (1L << SUBSTITUTE_BIT) - 1 : 0;
     }
 
     public static boolean isRejection(final long sequence)
@@ -84,7 +117,12 @@ public final class Rejection
 
     static boolean isWellFormed(final DirectBuffer body, final int offset, final int length)
     {
-        return length == BODY_LENGTH && isRejection(in(body, offset)) && kind(in(body, offset)) <= BEYOND_END &&
+        return length == BODY_LENGTH && isRejection(in(body, offset)) && isOfEntry(in(body, offset)) &&
             count(body, offset) >= 1;
+    }
+
+    private static boolean isOfEntry(final long rejection)
+    {
+        return kind(rejection) != REFUSED || rejection == ofCause(NOT_PERMITTED) || rejection == ofCause(LIMIT_REACHED);
     }
 }

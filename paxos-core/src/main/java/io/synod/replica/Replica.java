@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.replica;
 
+import java.util.function.LongSupplier;
+
 import org.agrona.DirectBuffer;
 
 import io.synod.annotation.Internal;
@@ -227,6 +229,31 @@ public final class Replica extends ReplicaPart
         step.begin();
         return step.end(memberRole.isLeader() ?
             tagged.offer(sessionId, firstRequestId, list, offset, length) : Proposal.NOT_LEADER);
+    }
+
+    /**
+     * Runs {@code offer}, which offers the substitute for a refused command, and records the cause with it. The
+     * request's outcome is then a {@link io.synod.protocol.Rejection}.
+     */
+    public long offerSubstitute(final int cause, final LongSupplier offer)
+    {
+        leader.proposer.substituteFor(cause);
+        try
+        {
+            return offer.getAsLong();
+        }
+        finally
+        {
+            leader.proposer.substituteFor(0);
+        }
+    }
+
+    /** Uses up a session's next requests, which are refused for a cause of {@link io.synod.protocol.Rejection}. */
+    public long refuse(final long sessionId, final long firstRequestId, final int count, final int cause)
+    {
+        step.begin();
+        return step.end(memberRole.isLeader() ?
+            tagged.refuse(sessionId, firstRequestId, count, cause) : Proposal.NOT_LEADER);
     }
 
     /** As {@link #offerRun}, for single {@link io.synod.protocol.TaggedCommand}s, while their conditions hold. */

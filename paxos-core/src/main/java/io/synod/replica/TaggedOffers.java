@@ -6,6 +6,7 @@ import org.agrona.DirectBuffer;
 import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.CommandList;
 import io.synod.protocol.Proposal;
+import io.synod.protocol.Rejection;
 import io.synod.role.Limits;
 import io.synod.role.Proposer;
 
@@ -38,9 +39,7 @@ final class TaggedOffers
         final int count = CommandList.count(list, offset, length);
         if (proposer.lookUp(sessionId, firstRequestId) != 0)
         {
-            // The chain has all of the requests or none. For a retry, the last one is remembered longest.
-            final long known = proposer.lookUp(sessionId, firstRequestId + count - 1);
-            return known == 0 ? Proposal.REQUEST_GAP : known;
+            return retry(sessionId, firstRequestId, count);
         }
         final Limits limits = leader.config.limits();
         final long bytes = CommandList.batchLength(list, offset, length);
@@ -65,6 +64,20 @@ final class TaggedOffers
             conditions.onAppended(list, offset, length, last - count + 1);
         }
         return last == Proposal.JOURNAL_FULL ? leader.refusalForNoSpace() : last;
+    }
+
+    /** The chain has all of the requests or none. For a retry, the last one is remembered longest. */
+    private long retry(final long sessionId, final long firstRequestId, final int count)
+    {
+        final long known = proposer.lookUp(sessionId, firstRequestId + count - 1);
+        return known == 0 ? Proposal.REQUEST_GAP : known;
+    }
+
+    /** See {@link Replica#refuse}. */
+    long refuse(final long sessionId, final long firstRequestId, final int count, final int cause)
+    {
+        return proposer.lookUp(sessionId, firstRequestId) != 0 ? retry(sessionId, firstRequestId, count) :
+            reject(sessionId, firstRequestId, count, Rejection.ofCause(cause));
     }
 
     /** See {@link Replica#offerTaggedRun}. */
@@ -108,9 +121,9 @@ final class TaggedOffers
 
     private long reject(final long sessionId, final long firstRequestId, final int count, final long rejection)
     {
-        if (proposer.producers().ofSession(sessionId) != null)
+        if (proposer.producers().ofSession(sessionId) != null && Rejection.kind(rejection) != Rejection.REFUSED)
         {
-            // A producer's requests must all have sequences. Synod's clients send it no condition.
+            // Synod's clients send a producer no condition.
             return Proposal.SESSION_UNKNOWN;
         }
         leader.closeBatch();

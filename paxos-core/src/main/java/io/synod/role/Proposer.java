@@ -45,6 +45,7 @@ public final class Proposer
     private long nextSequence;
     private long lastTimeNs;
     private boolean isOpen;
+    private int substitution;
     private int bodyOffset;
     private int bodyLength;
     private int bodyLimit;
@@ -233,14 +234,25 @@ public final class Proposer
         final int at = bodyOffset + bodyLength;
         BatchDescriptor.putHeader(body, at, sessionId, requestId, length);
         body.putBytes(at + BatchDescriptor.HEADER_LENGTH, buffer, offset, length);
+        if (substitution != 0)
+        {
+            BatchDescriptor.putSubstitution(body, at, substitution);
+        }
         bodyLength += BatchDescriptor.alignedLength(length);
     }
 
     /** Gives the next sequences to commands that were just put into the batch. */
     private void number(final long sessionId, final long firstRequestId, final int count)
     {
-        chainSessions.onCommands(sessionId, firstRequestId, nextSequence + commandCount, count, batchTimeNs);
+        final long outcome = Rejection.ofSubstitute(substitution, nextSequence + commandCount);
+        chainSessions.onCommands(sessionId, firstRequestId, outcome, count, batchTimeNs);
         commandCount += count;
+    }
+
+    /** Sets the {@link BatchDescriptor#substitution} of the commands that are added from now on. */
+    public void substituteFor(final int cause)
+    {
+        substitution = cause;
     }
 
     /** Looks a request up in the chain, as {@link SessionTable#lookUp} does. */

@@ -29,6 +29,7 @@ public final class SessionTable
     private final int rememberedRequests;
     private final int firstRingLength;
     private final ProducerTable producers = new ProducerTable();
+    private final ExpiredSessions expired;
     private int mask;
     private long[] ids;
     private long[] lastTimesNs;
@@ -57,6 +58,7 @@ public final class SessionTable
         this.maxSessions = maxSessions;
         this.rememberedRequests = rememberedRequests;
         this.firstRingLength = firstRingLength;
+        expired = new ExpiredSessions(maxSessions);
         allocate(capacity);
     }
 
@@ -85,6 +87,11 @@ public final class SessionTable
     public ProducerTable producers()
     {
         return producers;
+    }
+
+    public ExpiredSessions expired()
+    {
+        return expired;
     }
 
     public boolean isFull()
@@ -126,11 +133,11 @@ public final class SessionTable
         return i == NOT_FOUND ? Proposal.SESSION_UNKNOWN : lastTimesNs[i];
     }
 
-    /** Returns a session's owner; 0 if it has none or is not open. */
+    /** Returns a session's owner; 0 if it has none, or is neither open nor among the {@link #expired} ones. */
     public long ownerOf(final long sessionId)
     {
         final int i = find(sessionId);
-        return i == NOT_FOUND ? 0 : owners[i];
+        return i == NOT_FOUND ? expired.ownerOf(sessionId) : owners[i];
     }
 
     /**
@@ -211,8 +218,7 @@ public final class SessionTable
             case EntryKind.BATCH -> onBatch(entry);
             case EntryKind.SESSION_OPEN -> onOpen(entry);
             case EntryKind.REJECTION -> onRejection(entry.buffer(), entry.offset(), entry.timeNs());
-            case EntryKind.SESSION_CLOSE ->
-                close(BatchDescriptor.sessionId(entry.buffer(), entry.offset()), entry.timeNs());
+            case EntryKind.SESSION_CLOSE -> onClose(entry);
             default ->
             {
                 // Nothing else to do.
@@ -220,9 +226,10 @@ public final class SessionTable
         }
     }
 
-    /** Copies another table that was constructed with the same arguments. */
+    /** Copies another table that was constructed with the same arguments. A copy keeps no {@link #expired} sessions. */
     public void copyFrom(final SessionTable other)
     {
+        expired.disable();
         if (ids.length != other.ids.length)
         {
             allocate(other.ids.length);
@@ -336,6 +343,7 @@ public final class SessionTable
         {
             final long sessionId = BatchDescriptor.sessionId(body, at);
             final long requestId = BatchDescriptor.requestId(body, at);
+            final int cause = BatchDescriptor.substitution(body, at);
             int count = 0;
             do
             {
@@ -343,8 +351,10 @@ public final class SessionTable
                 count++;
             }
             while (done + count < entry.commandCount() && BatchDescriptor.sessionId(body, at) == sessionId &&
-                BatchDescriptor.requestId(body, at) == requestId + count);
-            onCommands(sessionId, requestId, entry.firstSequence() + done, count, entry.timeNs());
+                BatchDescriptor.requestId(body, at) == requestId + count &&
+                BatchDescriptor.substitution(body, at) == cause);
+            final long sequence = entry.firstSequence() + done;
+            onCommands(sessionId, requestId, Rejection.ofSubstitute(cause, sequence), count, entry.timeNs());
             done += count;
         }
     }
@@ -355,8 +365,20 @@ public final class SessionTable
             Rejection.count(body, at), timeNs);
     }
 
+    private void onClose(final Entry entry)
+    {
+        final long sessionId = BatchDescriptor.sessionId(entry.buffer(), entry.offset());
+        final int i = find(sessionId);
+        if (i != NOT_FOUND && BatchDescriptor.closeReason(entry) == BatchDescriptor.EXPIRED)
+        {
+            expired.add(sessionId, sequences[i], owners[i], entry.timeNs());
+        }
+        close(sessionId, entry.timeNs());
+    }
+
     private void onOpen(final Entry entry)
     {
+        expired.prune(entry.timeNs());
         open(entry.slot(), entry.timeNs(), BatchDescriptor.owner(entry));
         if (BatchDescriptor.opensProducer(entry))
         {

@@ -41,6 +41,8 @@ final class SimClient extends SimPolled implements AckHandler
     private long sessionBefore;
     private long sessionsLost;
     private long commands;
+    /** The last request that was offered before an earlier one got an unknown outcome. */
+    private long behindGapThrough;
     private boolean isClosing;
 
     SimClient(final int clientId, final SimClients clients, final SimRandom random)
@@ -55,6 +57,7 @@ final class SimClient extends SimPolled implements AckHandler
     void start()
     {
         requests.clear();
+        behindGapThrough = 0;
         links = clients.newLinks(random);
         final int maxLength = options.limits().maxCommandLength();
         final int requests = Math.max(WINDOW_REQUESTS, BitUtil.findNextPositivePowerOfTwo(options.clients().window()));
@@ -161,6 +164,8 @@ final class SimClient extends SimPolled implements AckHandler
     public void onAck(final long requestId, final long sequence, final Acknowledged durability)
     {
         final Request request = next(requestId);
+        Violation.check(requestId > behindGapThrough, "I14",
+            "client {} has stored request {}, which it had offered before it saw a gap", clientId, requestId);
         clients.order.onAcknowledged(request.command(), sequence);
         acknowledged.add(new long[]{ request.command(), sequence });
         Violation.check(core.outcomeOf(requestId) == sequence, "I14",
@@ -171,9 +176,21 @@ final class SimClient extends SimPolled implements AckHandler
     public void onUnknown(final long requestId)
     {
         next(requestId);
+        behindGapThrough = requests.isEmpty() ? requestId : requests.peekLast().requestId();
         Violation.check(
             core.outcomeOf(requestId) == Appender.UNKNOWN, "I14",
             "the recorded outcome of request {} differs from the outcome that was reported", requestId);
+    }
+
+    @Override
+    public void onRefused(final long requestId, final long reason)
+    {
+        final Request request = next(requestId);
+        Violation.check(reason == Appender.AFTER_GAP && requestId <= behindGapThrough, "I14",
+            "client {} had request {} refused with the code {}, although no gap precedes it", clientId, requestId,
+            reason);
+        Violation.check(!clients.order.isInOrder(request.command()), "I14",
+            "command {} is in the log, but was refused", request.command());
     }
 
     private Request next(final long requestId)

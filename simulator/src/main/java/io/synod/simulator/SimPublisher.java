@@ -155,7 +155,10 @@ final class SimPublisher extends SimPolled implements AckHandler
         final Pending rejected = pending.remove();
         Violation.check(!clients.order.isInOrder(rejected.offer.command()), "U2",
             "command {} is in the log, but was rejected", rejected.offer.command());
-        clients.order.conditions().onRejected(rejected.group, code, winner, rejected.endAtOffer);
+        if (code != Appender.AFTER_GAP)
+        {
+            clients.order.conditions().onRejected(rejected.group, code, winner, rejected.endAtOffer);
+        }
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.synod.AckHandler;
 import io.synod.Acknowledged;
 import io.synod.AnswerHandler;
 import io.synod.Append;
+import io.synod.Appender;
 import io.synod.ConflictException;
 import io.synod.Consistency;
 import io.synod.SynodException;
@@ -219,7 +220,21 @@ final class SimSession implements AckHandler
     @Override
     public void onRefused(final long requestId, final long reason)
     {
-        onRejected(requestId, SynodException.of(reason));
+        onRejected(requestId, reason == Appender.AFTER_GAP ?
+            new UnknownOutcomeException(Reason.AFTER_GAP, Appender.describe(reason)) : SynodException.of(reason));
+    }
+
+    @Override
+    public void onReplaced(final long requestId, final long sequence, final long reason)
+    {
+        if (requests.get((int)requestId - 1).wantsAnswer)
+        {
+            onAck(requestId, sequence, Acknowledged.WRITTEN);
+        }
+        else
+        {
+            onRefused(requestId, reason);
+        }
     }
 
     private void onRejected(final long requestId, final RuntimeException reason)

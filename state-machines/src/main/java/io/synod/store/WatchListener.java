@@ -28,7 +28,7 @@ public interface WatchListener
     }
 
     /**
-     * Called if the watch terminates on an error, but not if it is closed.
+     * Called if the watch terminates on an error, but not if it is closed. By default, this logs an error.
      *
      * @param why what {@link #onChanges} threw, or a {@link StoreException} with {@link Refusal#COMPACTED} if the store
      *            no longer has the changes that the watch needs. In that case read the keys again, and watch from the
@@ -36,6 +36,7 @@ public interface WatchListener
      */
     default void onEnd(final Throwable why)
     {
-        // Most applications use Watch.end() instead.
+        System.getLogger("io.synod").log(System.Logger.Level.ERROR, "a watch has ended, and its listener gets no " +
+            "more changes: read the keys again, and start a new watch. The cause is " + why);
     }
 }

@@ -17,6 +17,8 @@ import java.util.function.Function;
 import org.agrona.collections.Long2ObjectHashMap;
 
 import io.synod.OrderedLog;
+import io.synod.failure.Reason;
+import io.synod.support.Causes;
 import io.synod.support.QueueMemory;
 import io.synod.tree.Applied;
 import io.synod.tree.TreeFollower;
@@ -147,7 +149,9 @@ final class TreeChannel implements TreeFollower
             {
                 pending--;
                 pendingBytes -= length;
-                onEnd.accept(thrown == null);
+                // The substitute for a refused command causes a step too, which has the error for the client.
+                onEnd.accept(thrown == null || Causes.hasReason(thrown, Reason.LIMIT_REACHED) ||
+                    Causes.hasReason(thrown, Reason.NOT_PERMITTED));
                 listener.onCapacity();
             }));
         }

@@ -18,6 +18,9 @@ import io.synod.support.QueueMemory;
  * The outcomes and answers that the {@link BackgroundPoller} has received, kept in order for the application's next
  * poll. Only the background poller adds to the queue, so the application's polls do not allocate. One thread at a time
  * may use this class.
+ * <p>
+ * During the application's own poll, failures wait here too. Their handlers throw by default, which must not interrupt
+ * the client while it changes its state.
  */
 final class DeferredCalls
 {
@@ -31,12 +34,33 @@ final class DeferredCalls
     /** The view of an answer that is passed to handlers. It ends where the answer ends, and is emptied afterwards. */
     private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
     private final long maxBytes = Math.min(MAX_BYTES, 2 * QueueMemory.bytes());
+    /** The handlers that get successes directly while no call is queued; null outside the application's poll. */
+    private AckHandler directAcks;
+    private AnswerHandler directAnswers;
     private Ack spare;
     private int outcomeCount;
     private int failureCount;
     private long lastOutcomeId;
     private int answerCount;
     private long bytes;
+
+    /** Sets the application's handlers for the time of its poll, or null. */
+    void passOnTo(final AckHandler ackHandler, final AnswerHandler answerHandler)
+    {
+        directAcks = ackHandler;
+        directAnswers = answerHandler;
+    }
+
+    /** Whether the application is polling. */
+    boolean isPolled()
+    {
+        return directAcks != null;
+    }
+
+    private boolean isDirect()
+    {
+        return isPolled() && calls.isEmpty();
+    }
 
     /** Runs the deferred calls, and returns their number. A call that throws is not repeated. */
     int replay(final AckHandler ackHandler, final AnswerHandler answerHandler)
@@ -156,6 +180,11 @@ final class DeferredCalls
         @Override
         public void onAck(final long requestId, final long sequence, final Acknowledged durability)
         {
+            if (isDirect())
+            {
+                directAcks.onAck(requestId, sequence, durability);
+                return;
+            }
             final Ack ack = spare == null ? new Ack() : spare;
             spare = ack.nextSpare;
             ack.requestId = requestId;
@@ -179,8 +208,20 @@ final class DeferredCalls
         }
 
         @Override
+        public void onReplaced(final long requestId, final long sequence, final long reason)
+        {
+            addFailure(requestId, handler -> handler.onReplaced(requestId, sequence, reason));
+        }
+
+        /** A conflict is a common result, so it must not allocate. The client's state is complete at this point. */
+        @Override
         public void onConflict(final long requestId, final long sequence)
         {
+            if (isDirect())
+            {
+                directAcks.onConflict(requestId, sequence);
+                return;
+            }
             addOutcome(requestId, handler -> handler.onConflict(requestId, sequence));
         }
 
@@ -200,6 +241,11 @@ final class DeferredCalls
         public void onResult(
             final long requestId, final long sequence, final DirectBuffer buffer, final int offset, final int length)
         {
+            if (isDirect())
+            {
+                directAcks.onResult(requestId, sequence, buffer, offset, length);
+                return;
+            }
             final byte[] copy = keep(buffer, offset, length);
             calls.add((handler, unused) -> handler.onResult(requestId, sequence, release(copy), 0, length));
         }
@@ -211,6 +257,11 @@ final class DeferredCalls
         public void onAnswer(
             final long queryId, final long sequence, final DirectBuffer buffer, final int offset, final int length)
         {
+            if (isDirect())
+            {
+                directAnswers.onAnswer(queryId, sequence, buffer, offset, length);
+                return;
+            }
             final byte[] copy = keep(buffer, offset, length);
             addAnswer(handler -> handler.onAnswer(queryId, sequence, release(copy), 0, length));
         }

@@ -180,7 +180,7 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
     {
         TransportStoppedException.throwIfFaulted(fault.get());
         // After prepareClose, further work would replace the closed session with a new one.
-        return preparedNs != 0 || deferred.isOutOfSpace() ? 0 : step(deferred.acks, deferred.answers);
+        return preparedNs != 0 || deferred.isOutOfSpace() ? 0 : step();
     }
 
     /** Reads state that the background poller may be changing. */
@@ -296,7 +296,8 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
         if (use.isMine())
         {
             // Called from within a handler.
-            return use.isClosing() ? CLOSED : request.add(core, argument, buffer, offset, length);
+            return use.isClosing() ? CLOSED :
+                deferred.failureCount() > 0 ? BACK_PRESSURED : request.add(core, argument, buffer, offset, length);
         }
         if (!use.tryUse())
         {
@@ -340,23 +341,25 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
             TransportStoppedException.throwIfFaulted(fault.get());
             final int replayed = deferred.replay(handler, answerHandler);
             connection.refuseIfFailed();
-            return replayed + step(handler, answerHandler);
+            deferred.passOnTo(handler, answerHandler);
+            return replayed + step() + deferred.replay(handler, answerHandler);
         }
         finally
         {
+            deferred.passOnTo(null, null);
             endUse();
         }
     }
 
-    private int step(final AckHandler handler, final AnswerHandler answerHandler)
+    private int step()
     {
         final int sent = core.flush() + connection.work();
         final long nowNs = System.nanoTime();
-        if (handler != deferred.acks)
+        if (deferred.isPolled())
         {
             connection.markPolledUntil(nowNs);
         }
-        core.onTime(nowNs, handler, answerHandler);
+        core.onTime(nowNs, deferred.acks, deferred.answers);
         isSilenceChecked = false;
         final int received = connection.pollReplies();
         if (received > 0)

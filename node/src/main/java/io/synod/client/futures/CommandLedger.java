@@ -52,9 +52,14 @@ final class CommandLedger
     static Gap gapBefore(final Request<?> request)
     {
         final Gap gap = request.series == null ? null : request.series.gap;
-        // A producer's numbers already keep its commands from passing a gap.
-        return gap != null && gap != request.seenGap && gap.ordinal < request.ordinal && !request.isNumbered() ?
-            gap : null;
+        return gap != null && gap != request.seenGap && gap.ordinal < request.ordinal &&
+            (!request.isNumbered() || usesUpNumber(gap.cause)) ? gap : null;
+    }
+
+    /** After any other failure, a producer's later commands succeed only once the failed number is stored. */
+    private static boolean usesUpNumber(final RuntimeException failure)
+    {
+        return Causes.hasReason(failure, Reason.NOT_PERMITTED) || Causes.hasReason(failure, Reason.LIMIT_REACHED);
     }
 
     void onOutcome(final Request<?> request)
@@ -83,7 +88,7 @@ final class CommandLedger
             request.series.gap = gap;
         }
         request.future.joinGap(gap);
-        if (gap.add() == 2 && !gap.isSeen() && !request.isNumbered())
+        if (gap.add() == 2 && !gap.isSeen())
         {
             System.getLogger("io.synod").log(Level.WARNING, "a command has failed, and later commands of its thread " +
                 "fail too until the application checks one of their futures: " + gap.cause);

@@ -179,6 +179,7 @@ public final class FutureClient implements Agent, AutoCloseable
         final int sent = commands.send(client.obstacle()) + queries.send(client.queryObstacle()) + children.work();
         client.onCommandsWaiting(!commands.isResting());
         final int workCount = sent + client.poll(commands, queries) + adminCalls.work(client);
+        commands.afterPoll();
         context.wakeUps.afterPoll(commands.isBackedUp() || queries.isBackedUp());
         final boolean isAtRest = workCount == 0 && !hasRequests() && children.isResting();
         if (isAtRest != isResting)

@@ -29,6 +29,7 @@ import io.synod.client.aeron.RemoteClient;
 import io.synod.client.aeron.WaitCause;
 import io.synod.failure.Reason;
 import io.synod.protocol.CommandList;
+import io.synod.protocol.Rejection;
 import io.synod.support.QueueMemory;
 
 /**
@@ -57,6 +58,8 @@ public final class RequestQueue implements AckHandler, AnswerHandler
     private RemoteClient client;
     /** The request that was removed from the queue, but not sent yet. */
     private Request<?> next;
+    /** Whether an outcome has become unknown in the last poll. */
+    private boolean hasGap;
 
     /** {@code waitCause} explains timeouts, and {@code wakePoller} wakes the thread that sends the requests. */
     RequestQueue(
@@ -335,6 +338,16 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         return workCount;
     }
 
+    /** Fails the queued commands if they would pass a command whose outcome has just become unknown. */
+    void afterPoll()
+    {
+        if (hasGap)
+        {
+            hasGap = false;
+            refuseUnsent(afterGap());
+        }
+    }
+
     /** Whether there is nothing to send, and nothing to wait for. */
     boolean isResting()
     {
@@ -344,7 +357,8 @@ public final class RequestQueue implements AckHandler, AnswerHandler
     private boolean trySend()
     {
         final Gap gap = CommandLedger.gapBefore(next);
-        if (gap != null)
+        // A producer's numbers decide whether its commands may be sent.
+        if (gap != null && !next.isNumbered())
         {
             fail(next, gap.notSent());
             return true;
@@ -357,7 +371,13 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         }
         if (requestId == ProducerCore.DUPLICATE)
         {
-            onAck(next, client.core().producer().sequenceOf(next.number));
+            final long outcome = client.core().producer().sequenceOf(next.number);
+            if (Rejection.isRejection(outcome))
+            {
+                fail(next, SynodException.of(ClientCore.codeOf(outcome)));
+                return true;
+            }
+            onAck(next, outcome);
             context.wakeUps.onSettled(next.future.hasCallbacks());
             return true;
         }
@@ -375,6 +395,10 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         if (code == Appender.TOO_LONG)
         {
             return tooLong(request);
+        }
+        if (code == Appender.AFTER_GAP)
+        {
+            return afterGap();
         }
         if (code == ClientCore.UNSUPPORTED)
         {
@@ -526,6 +550,23 @@ public final class RequestQueue implements AckHandler, AnswerHandler
     {
         failSent(requestId,
             unknown(Reason.UNKNOWN_OUTCOME, "the session closed before request " + requestId + " was acknowledged"));
+        hasGap = true;
+    }
+
+    private static RuntimeException afterGap()
+    {
+        return new UnknownOutcomeException(Reason.AFTER_GAP, Appender.describe(Appender.AFTER_GAP));
+    }
+
+    @Override
+    public void onReplaced(final long requestId, final long sequence, final long reason)
+    {
+        final Request<?> request = sent.get(requestId);
+        // The state machine's answer to the substitute has the details.
+        if (request != null && !request.outcome.isAnswer())
+        {
+            onRefused(requestId, reason);
+        }
     }
 
     @Override

@@ -10,7 +10,8 @@ import org.agrona.DirectBuffer;
 
 /**
  * Checks clients against the total order of decided commands (invariant I14): a command is sent under only one session
- * and request id, the order contains only commands that were sent, and a session reported as closed really is closed.
+ * and request id until that session has closed without it, the order contains only commands that were sent, and a
+ * session reported as closed really is closed.
  */
 public final class ClientChecker
 {
@@ -27,10 +28,11 @@ public final class ClientChecker
     public void onSent(final long sessionId, final long requestId, final DirectBuffer buffer, final int offset)
     {
         final long command = order.numberOf(sessionId, requestId, buffer, offset);
-        final long[] name = nameOf.putIfAbsent(command, new long[]{ sessionId, requestId });
+        final long[] name = nameOf.put(command, new long[]{ sessionId, requestId });
+        final boolean isFree = name == null || order.isClosed(name[0]) && !order.isInOrder(command);
         // Producers are exempt: they resend in a new session the commands that the previous session did not store.
         Violation.check(
-            name == null || name[0] == sessionId && name[1] == requestId || ProducerChecker.isTagged(command), "I14",
+            isFree || name[0] == sessionId && name[1] == requestId || ProducerChecker.isTagged(command), "I14",
             "command {} was sent again under another identity, as session {} and request {}", command, sessionId,
             requestId);
         Violation.check(!sessionsEnded.contains(sessionId), "I14", "command {} was sent in session {}, which has ended",

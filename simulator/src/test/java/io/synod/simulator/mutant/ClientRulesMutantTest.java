@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 import io.synod.client.sharing.SharedSourcesTest;
+import io.synod.scripts.LastingOutcomesTest;
 import io.synod.scripts.SessionDoubtTest;
 
 /** Breaks the rules of clients that the simulator does not run; see {@link TestScript}. */
@@ -66,10 +67,25 @@ final class ClientRulesMutantTest
         Mutant.of("Answers from before a reconnection count", SLEEP, "client/ClientCore.java",
             "doubt.askAgain();", ""));
 
+    private static final String REFUSAL = "protocol.md, refusals";
+    private static final String APPENDS = "server/ClientAppends.java";
+    private static final List<Mutant> OUTCOMES = List.of(
+        Mutant.of("The log does not mark a substitute", REFUSAL, "role/Proposer.java",
+            "if (substitution != 0)", "if (false)"),
+        Mutant.of("A substitute joins the run of the command before it", REFUSAL, "session/SessionTable.java",
+            "BatchDescriptor.substitution(body, at) == cause", "true"),
+        Mutant.of("A refused atomic append stores its other commands", REFUSAL, APPENDS,
+            "substitute == null || count > 1", "substitute == null"),
+        Mutant.of("Refusals are recorded while a member is older", REFUSAL, APPENDS,
+            " && services.requireRefusals()", ""),
+        Mutant.of("Expired sessions are kept for ever", "protocol.md, expired sessions", "session/SessionTable.java",
+            "expired.prune(entry.timeNs());", ""));
+
     @TestFactory
     List<DynamicTest> killsEveryMutant()
     {
         return MutantSuite.of(getClass(),
-            MutantGroup.of(SharedSourcesTest.class, STREAMS, 1), MutantGroup.of(SessionDoubtTest.class, DOUBTS, 1));
+            MutantGroup.of(SharedSourcesTest.class, STREAMS, 1), MutantGroup.of(SessionDoubtTest.class, DOUBTS, 1),
+            MutantGroup.of(LastingOutcomesTest.class, OUTCOMES, 1));
     }
 }

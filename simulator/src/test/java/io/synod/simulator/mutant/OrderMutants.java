@@ -30,8 +30,7 @@ final class OrderMutants
                 "            requestId == lastRequestIdAt(i) + 1, ",
                 "            requestId > lastRequestIdAt(i), "),
         Mutant.of("An expired session continues", "5, I12; history 31", "session/SessionTable.java",
-            "            case EntryKind.SESSION_CLOSE ->\n" +
-                "                close(BatchDescriptor.sessionId(entry.buffer(), entry.offset()), entry.timeNs());\n",
+            "            case EntryKind.SESSION_CLOSE -> onClose(entry);\n",
             ""),
         Mutant.of("A session's table entry is freed without moving later ones", "5; history 31",
             "session/SessionTable.java",

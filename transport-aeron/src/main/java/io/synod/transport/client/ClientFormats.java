@@ -48,6 +48,7 @@ import io.synod.codecs.client.ResultDecoder;
 import io.synod.codecs.client.SavePositionDecoder;
 import io.synod.codecs.client.SavedPositionDecoder;
 import io.synod.codecs.client.SessionClosedDecoder;
+import io.synod.codecs.client.SessionExpiredDecoder;
 import io.synod.codecs.client.SessionOpenedDecoder;
 import io.synod.codecs.client.SkipDecoder;
 import io.synod.codecs.client.SkipStatusDecoder;
@@ -107,6 +108,7 @@ final class ClientFormats
             AcksDecoder.RunsDecoder.sbeBlockLength(), AckRuns.MAX_RUNS)
         .with(ExpectedDecoder.TEMPLATE_ID, ExpectedDecoder.BLOCK_LENGTH)
         .with(SessionClosedDecoder.TEMPLATE_ID, SessionClosedDecoder.BLOCK_LENGTH)
+        .with(SessionExpiredDecoder.TEMPLATE_ID, SessionExpiredDecoder.BLOCK_LENGTH)
         .withBody(ResultDecoder.TEMPLATE_ID, ResultDecoder.BLOCK_LENGTH)
         .withBody(MachineAnswerDecoder.TEMPLATE_ID, MachineAnswerDecoder.BLOCK_LENGTH)
         .withBody(AnswerPartDecoder.TEMPLATE_ID, AnswerPartDecoder.BLOCK_LENGTH)

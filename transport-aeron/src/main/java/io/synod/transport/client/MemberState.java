@@ -12,6 +12,8 @@ public final class MemberState
     static final int PRODUCERS_SINCE_VERSION = 4;
     /** The first version of the client schema whose members have filters, and whose clients can read subjects. */
     public static final int SUBJECTS_SINCE_VERSION = 6;
+    /** The first version whose clients understand SessionExpired, and refusals in acknowledgements. */
+    public static final int OUTCOMES_SINCE_VERSION = 7;
 
     private long leaderBallot;
     private boolean isLeader;

@@ -26,6 +26,7 @@ import io.synod.codecs.client.ProducerOpenedDecoder;
 import io.synod.codecs.client.ResultDecoder;
 import io.synod.codecs.client.SavedPositionDecoder;
 import io.synod.codecs.client.SessionClosedDecoder;
+import io.synod.codecs.client.SessionExpiredDecoder;
 import io.synod.codecs.client.SessionOpenedDecoder;
 import io.synod.codecs.client.SkipStatusDecoder;
 import io.synod.codecs.client.SnapshotTakenDecoder;
@@ -109,6 +110,7 @@ public final class ReplyAdapter extends CountedFrames
             case AcksDecoder.TEMPLATE_ID -> acksReader.read(frame, memberId, inbox);
             case ExpectedDecoder.TEMPLATE_ID -> onExpected(frame, memberId);
             case SessionClosedDecoder.TEMPLATE_ID -> onSessionClosed(frame, memberId);
+            case SessionExpiredDecoder.TEMPLATE_ID -> onSessionExpired(frame, memberId);
             case ResultDecoder.TEMPLATE_ID -> onResult(frame, memberId);
             case MachineAnswerDecoder.TEMPLATE_ID -> onMachineAnswer(frame, memberId);
             case StatusDecoder.TEMPLATE_ID -> statusReader.read(frame, memberId, inbox.admin());
@@ -255,6 +257,19 @@ public final class ReplyAdapter extends CountedFrames
         }
         inbox.onSessionClosed(memberId, sessionId, reason);
         return FrameError.NONE;
+    }
+
+    private FrameError onSessionExpired(final FrameLayout frame, final int memberId)
+    {
+        final SessionExpiredDecoder expired =
+            new SessionExpiredDecoder().wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
+        final long last = expired.lastRequestId();
+        final FrameError request = ClientRules.checkRequest(expired.sessionId(), last == 0 ? 1 : last);
+        if (request == FrameError.NONE)
+        {
+            inbox.onSessionExpired(memberId, expired.sessionId(), last);
+        }
+        return request;
     }
 
     private FrameError onResult(final FrameLayout frame, final int memberId)

@@ -25,6 +25,7 @@ import io.synod.codecs.client.ProducerOpenedEncoder;
 import io.synod.codecs.client.ResultEncoder;
 import io.synod.codecs.client.SavedPositionEncoder;
 import io.synod.codecs.client.SessionClosedEncoder;
+import io.synod.codecs.client.SessionExpiredEncoder;
 import io.synod.codecs.client.SessionOpenedEncoder;
 import io.synod.codecs.client.SkipStatusEncoder;
 import io.synod.codecs.client.SnapshotTakenEncoder;
@@ -172,6 +173,15 @@ public final class ReplyEncoder implements ReplyOutbox
             .reason(reason);
         return head.send(
             SessionClosedEncoder.TEMPLATE_ID, SessionClosedEncoder.BLOCK_LENGTH, sessionClosed.limit());
+    }
+
+    @Override
+    public boolean sendSessionExpired(final long sessionId, final long lastRequestId)
+    {
+        final SessionExpiredEncoder expired = new SessionExpiredEncoder().wrap(buffer, ClientHead.BLOCK)
+            .sessionId(sessionId)
+            .lastRequestId(lastRequestId);
+        return head.send(SessionExpiredEncoder.TEMPLATE_ID, SessionExpiredEncoder.BLOCK_LENGTH, expired.limit());
     }
 
     @Override

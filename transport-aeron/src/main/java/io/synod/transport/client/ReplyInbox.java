@@ -43,6 +43,10 @@ public interface ReplyInbox
     {
     }
 
+    default void onSessionExpired(final int memberId, final long sessionId, final long lastRequestId)
+    {
+    }
+
     default void onResult(
         final int memberId,
         final long sessionId,

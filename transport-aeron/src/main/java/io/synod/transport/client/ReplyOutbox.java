@@ -37,6 +37,9 @@ public interface ReplyOutbox
     /** Reports that a session is not open. The reason is one of {@link SessionEnd}. */
     boolean sendSessionClosed(long sessionId, int reason);
 
+    /** Reports that a session has expired, and its last request in the log, which is 0 if it has none. */
+    boolean sendSessionExpired(long sessionId, long lastRequestId);
+
     /** Sends the state machine's result for a command. The result may be empty. */
     boolean sendResult(
         long sessionId, long requestId, long sequence, DirectBuffer buffer, int offset, int length);

@@ -62,6 +62,7 @@ enum ClientMessage
     ACKS_FULL,
     EXPECTED,
     SESSION_CLOSED,
+    SESSION_EXPIRED,
     RESULT,
     MACHINE_ANSWER,
     ANSWER_PART,
@@ -173,6 +174,7 @@ enum ClientMessage
     {
         return switch (this)
         {
+            case SESSION_EXPIRED -> to.answers().sendSessionExpired(SESSION, 41);
             case APPEND_ATOMIC -> to.requests().sendAppendAtomic(SESSION, 44, new UnsafeBuffer(BATCH), 1, 20);
             case APPEND_WIDE -> to.requests().sendAppendWide(SESSION, 44, 3, new UnsafeBuffer(BATCH), 1, 20);
             case APPEND_TAGGED -> to.requests().sendAppendTagged(SESSION, 44, 0, true, new UnsafeBuffer(TAGGED), 0, 18);

@@ -508,6 +508,14 @@ final class RangeInboxes implements Inboxes
     }
 
     @Override
+    public void onSessionExpired(final int memberId, final long sessionId, final long lastRequestId)
+    {
+        from(memberId);
+        isId(sessionId);
+        isId(lastRequestId == 0 ? 1 : lastRequestId);
+    }
+
+    @Override
     public void onCommandSkipped(final int memberId, final long sessionId, final long requestId)
     {
         from(memberId);
