@@ -3,8 +3,8 @@ package io.synod.journal;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 import org.agrona.BitUtil;
 
@@ -15,18 +15,17 @@ import org.agrona.BitUtil;
  */
 final class RecordBufferPool
 {
-    private static final ThreadLocal<RecordBufferPool> OF_THREAD = ThreadLocal.withInitial(RecordBufferPool::new);
     private static final int MIN_LENGTH = 8 << 10;
 
-    /** Free buffers, indexed by the binary logarithm of their capacity. */
-    private final List<ArrayDeque<ByteBuffer>> free = new ArrayList<>();
+    /**
+     * Free buffers, indexed by the binary logarithm of their capacity. Only classes of the JDK stay with a thread, so
+     * an application's thread does not keep Synod's class loader alive.
+     */
+    private static final ThreadLocal<List<ArrayDeque<ByteBuffer>>> FREE =
+        ThreadLocal.withInitial(() -> Stream.generate(ArrayDeque<ByteBuffer>::new).limit(Integer.SIZE).toList());
 
     private RecordBufferPool()
     {
-        for (int i = 0; i < Integer.SIZE; i++)
-        {
-            free.add(new ArrayDeque<>());
-        }
     }
 
     static ByteBuffer take(final int length)
@@ -43,6 +42,6 @@ final class RecordBufferPool
 
     private static ArrayDeque<ByteBuffer> freeOf(final int capacity)
     {
-        return OF_THREAD.get().free.get(Integer.numberOfTrailingZeros(capacity));
+        return FREE.get().get(Integer.numberOfTrailingZeros(capacity));
     }
 }
