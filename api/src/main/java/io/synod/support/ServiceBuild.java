@@ -9,12 +9,13 @@ import java.io.Serializable;
  * @param baseSchema    the schema that release 0.3.0 derives from the same code. It is activated instead of the full
  *                      one while a member runs that release.
  * @param schemaOf100   likewise, for release 1.0.0.
- * @param remarks       follows the full schema in an activation. Members need not agree on it.
+ * @param schemaOf110   likewise, for release 1.1.0.
+ * @param remarks       follows the schema in an activation since release 1.1.0. Later releases must agree on it.
  * @param oldestVersion the oldest version that the code can still run.
  */
 @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
 public record ServiceBuild(
-    byte[] baseSchema, byte[] schemaOf100, byte[] remarks, int oldestVersion, Blueprint blueprint)
+    byte[] baseSchema, byte[] schemaOf100, byte[] schemaOf110, byte[] remarks, int oldestVersion, Blueprint blueprint)
 {
     /** Creates the newest version of the service without the application's factory, so also in another JVM. */
     public interface Blueprint extends Serializable

@@ -21,6 +21,12 @@ public interface ServiceState
      */
     long hash(Runnable onProgress);
 
+    /** Returns the same object on every call; null if the replay of this state is not checked. */
+    default ServiceHistory history()
+    {
+        return null;
+    }
+
     /** The newest version whose state the new classes or {@code onUpgrade} migrate; 0 if none. It is constant. */
     default int migratedVersion()
     {

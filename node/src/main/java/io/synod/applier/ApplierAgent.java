@@ -20,6 +20,8 @@ import io.synod.machine.Applier;
 import io.synod.machine.DigestHistory;
 import io.synod.machine.MachineCalls;
 import io.synod.machine.MachineQuery;
+import io.synod.machine.ReplayProof;
+import io.synod.machine.ResultsFile;
 import io.synod.machine.ServiceStates;
 import io.synod.machine.SkipList;
 import io.synod.protocol.MemberSet;
@@ -55,6 +57,7 @@ public final class ApplierAgent implements Agent
     private final ControlledMessageHandler onMessage = this::onMessage;
     private final MachineQueries queries;
     private final BadSteps badSteps;
+    private final ReplayProof proof;
     /** Held by the thread that uses the machine. */
     private final ReentrantLock turn = new ReentrantLock();
     /** Whether the machine may be used. False before startup, during a turn, and after a turn that threw. */
@@ -75,6 +78,7 @@ public final class ApplierAgent implements Agent
         final int memberId,
         final int answersPerSession,
         final SkipList skips,
+        final ResultsFile results,
         final SnapshotStore store,
         final NanoClock clock)
     {
@@ -102,6 +106,7 @@ public final class ApplierAgent implements Agent
         queries = new MachineQueries(mailbox, applier, new MachineQuery(machine, applier, history), clock);
         snapshots =
             new MachineSnapshots(applier, store, mailbox.snapshots(), mailbox.snapshots().trial(), mailbox::report);
+        proof = new ReplayProof(applier, history, results, mailbox::report);
         mailbox.shortWork(this::applyShort);
     }
 
@@ -137,6 +142,7 @@ public final class ApplierAgent implements Agent
             snapshots.trial().start();
             calls.exit();
             snapshots.restoreNewest();
+            proveReplay();
             onApplied.accept(history.lastSequence());
             isReady = true;
         }
@@ -193,6 +199,7 @@ public final class ApplierAgent implements Agent
         {
             comparison.onRestored();
         }
+        proveReplay();
         final boolean mayApply = snapshots.begin();
         int applied = mayApply ? apply(decided, ENTRY_LIMIT) : 0;
         if (applied == 0)
@@ -200,10 +207,11 @@ public final class ApplierAgent implements Agent
             reader.releaseTruncated();
             applied = mayApply && mailbox.limit().reclaim(calls) ? 1 : 0;
         }
+        proveReplay();
         // Publish the progress and wake the replica thread first, because a query may take a long time.
         mailbox.snapshots().onApplied(applier.appliedThrough());
         outbox.wakeReplica();
-        final int asked = mayApply && mailbox.health().mayAnswer() ? queries.work() : 0;
+        final int asked = !proof.isPending() && mayApply && mailbox.health().mayAnswer() ? queries.work() : 0;
         if (asked > 0)
         {
             comparison.onQueries();
@@ -217,6 +225,20 @@ public final class ApplierAgent implements Agent
         outbox.wakeReplica();
         mailbox.tables().work(machine, calls, nowNs);
         return applied + asked + (isChanged ? 1 : 0) + received + compared + tryMigrations();
+    }
+
+    private void proveReplay()
+    {
+        if (proof.hasServices() && !mailbox.snapshots().isBlocked())
+        {
+            final int members = MemberSet.size(mailbox.health().members);
+            if (mailbox.health().isOutvoted)
+            {
+                proof.onOutvoted();
+            }
+            proof.check(members, mailbox.health().storedThrough);
+            proof.work(clock.nanoTime(), members);
+        }
     }
 
     private int tryMigrations()
@@ -234,7 +256,7 @@ public final class ApplierAgent implements Agent
     {
         try
         {
-            return applier.work(badSteps.applicable(decided), entryLimit);
+            return applier.work(proof.applicable(badSteps.applicable(decided)), entryLimit);
         }
         catch (final StateMachineFault fault)
         {
@@ -311,6 +333,12 @@ public final class ApplierAgent implements Agent
         turn.lock();
         try
         {
+            if (isReady && !mailbox.snapshots().isBlocked())
+            {
+                // The interrupt that stops this thread would fail the write.
+                Thread.interrupted();
+                proof.onClose();
+            }
             mailbox.limit().onClose();
         }
         finally

@@ -83,6 +83,7 @@ public final class MachineBridge implements MachinePort
         this.replica = replica;
         this.service = service;
         firstAnswered = replica.decidedSequence() + 1;
+        mailbox.health().storedThrough = Math.max(replica.decidedThrough(), replica.view().acceptedThrough());
         final QueryAnswerSink queryAnswers = (connectionId, nonce, result, answer, offset, length) ->
             service.machineAnswers().onMachineAnswer(connectionId, nonce, result, answer, offset, length);
         queries = new PendingQueries(replica, mailbox, client -> service.isConnected(client), queryAnswers, hasLease);

@@ -40,6 +40,8 @@ public final class MachineHealth
 
     // Written by the replica thread.
 
+    /** The last slot that the journal had at startup. It is set before {@link #members}. */
+    volatile long storedThrough;
     /** Empty until the member participates. */
     volatile long members = MemberSet.EMPTY;
     /** Null until the member has first caught up. */

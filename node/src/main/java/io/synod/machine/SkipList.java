@@ -184,7 +184,8 @@ public final class SkipList
         Files.deleteIfExists(file.resolveSibling(FAILED_FILE));
     }
 
-    private static void replace(final Path target, final Iterable<String> lines) throws IOException
+    /** Replaces a file atomically and durably. */
+    static void replace(final Path target, final Iterable<String> lines) throws IOException
     {
         final Path temporary = target.resolveSibling(target.getFileName() + ".tmp");
         PortableFiles.sync(Files.write(PrivateFiles.recreateFile(temporary), lines));

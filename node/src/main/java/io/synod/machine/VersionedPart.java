@@ -13,16 +13,17 @@ import io.synod.Versioned;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.VersionDescriptor;
 import io.synod.support.ServiceBuild;
+import io.synod.support.ServiceHistory;
 import io.synod.support.ServiceState;
 import io.synod.transport.client.MachineMethod;
 
 /** One state machine of a log, with the version that its code supports and the active one. Any thread may read it. */
 public final class VersionedPart
 {
-    /** The peer schemas of the releases 0.3.0, 1.0.0 and 1.1.0. Each derives another schema from a service's code. */
+    /** The peer schemas of the releases 0.3.0, 1.0.0 and 2.0.0. Each release derives another schema from a service. */
     public static final int BASE_LEVEL = 5;
     public static final int FORMAT_2_LEVEL = 6;
-    public static final int NEWEST_LEVEL = 7;
+    public static final int NEWEST_LEVEL = 8;
 
     private static final long HASH_BASIS = 0xcbf29ce484222325L;
     private static final long HASH_PRIME = 0x100000001b3L;
@@ -55,14 +56,21 @@ public final class VersionedPart
         final byte[] schema = supported == 0 ? new byte[0] : code.schema().clone();
         build = supported == 0 ? null : code.serviceBuild();
         state = supported == 0 ? null : code.serviceState();
-        final List<byte[]> schemas = build == null ?
-            List.of(schema, schema, schema) : List.of(build.baseSchema(), build.schemaOf100(), schema);
-        final byte[] remarks = build == null ? new byte[0] : build.remarks();
-        final byte[] newest = ByteBuffer.allocate(schema.length + remarks.length).put(schema).put(remarks).array();
-        activations = supported == 0 ? List.of() : Stream.of(schemas.get(0), schemas.get(1), newest)
-            .map(each -> VersionDescriptor.encode(key, supported, each)).toList();
-        hashes = schemas.stream().mapToLong(VersionedPart::hashOf).toArray();
+        final ServiceBuild forms =
+            build == null ? new ServiceBuild(schema, schema, schema, new byte[0], 0, null) : build;
+        final byte[] newest = withRemarks(schema, forms);
+        activations = supported == 0 ? List.of() :
+            Stream.of(forms.baseSchema(), forms.schemaOf100(), withRemarks(forms.schemaOf110(), forms), newest)
+                .map(each -> VersionDescriptor.encode(key, supported, each)).toList();
+        // The remarks identify the code, and a member with other code would stop at the activation.
+        hashes = Stream.of(forms.baseSchema(), forms.schemaOf100(), forms.schemaOf110(), newest)
+            .mapToLong(VersionedPart::hashOf).toArray();
         stored = build == null ? 0 : 1;
+    }
+
+    private static byte[] withRemarks(final byte[] schema, final ServiceBuild build)
+    {
+        return ByteBuffer.allocate(schema.length + build.remarks().length).put(schema).put(build.remarks()).array();
     }
 
     private static int indexOf(final int level)
@@ -137,6 +145,12 @@ public final class VersionedPart
     void onOldestSnapshot(final int version)
     {
         stored = build == null ? 0 : Math.max(1, version);
+    }
+
+    /** Null unless the state machine is a service. */
+    ServiceHistory history()
+    {
+        return state == null ? null : state.history();
     }
 
     boolean isCodeDeleted(final int version)

@@ -48,6 +48,7 @@ public final class MemberDuty
     private volatile long membersNotMet;
     /** Negative until the member participates. */
     private volatile long slotsAtStart = -1;
+    private boolean hasBegunLeaving;
     private boolean isHandingOver;
     private boolean hasForced;
     private long leaveDeadlineNs;
@@ -233,16 +234,13 @@ public final class MemberDuty
 
     private void leave(final long nowNs)
     {
-        if (!isHandingOver)
+        if (!hasBegunLeaving)
         {
-            isHandingOver = true;
+            hasBegunLeaving = true;
             leaveDeadlineNs = nowNs + config.replica().timing().handOverTimeoutNs();
-            if (!isLeader() || !state.handOver())
-            {
-                left.countDown();
-            }
+            isHandingOver = isLeader() && state.handOver();
         }
-        else if (!isLeader() || nowNs - leaveDeadlineNs >= 0)
+        if (!isLeader() || nowNs - leaveDeadlineNs >= 0 || !(isHandingOver || state.checkIsTakingLastSnapshot()))
         {
             left.countDown();
         }

@@ -20,6 +20,7 @@ import io.synod.journal.Durability;
 import io.synod.journal.MappedJournal;
 import io.synod.journal.Storage;
 import io.synod.journal.StorageFault;
+import io.synod.machine.ResultsFile;
 import io.synod.machine.SkipList;
 import io.synod.machine.TrialRestore;
 import io.synod.machine.VersionedPart;
@@ -253,7 +254,8 @@ public final class MemberHost
         final Agent applier = new ApplierAgent(reader, application.machine(), mailbox,
             member.probe.applicable(member::decidedThrough),
             this::onApplied, divergences, config.memberId(),
-            config.desk().maxInFlight(), SkipList.read(config.directory()), member.snapshots.store,
+            config.desk().maxInFlight(), SkipList.read(config.directory()),
+            new ResultsFile(config.directory()), member.snapshots.store,
             config.environment());
         mailbox.activateAutomatically(config.activation() == Activation.AUTOMATIC);
         mailbox.versions().forEach(this::checkFits);

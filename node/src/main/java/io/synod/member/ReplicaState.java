@@ -319,6 +319,12 @@ final class ReplicaState
         return view.proposedThrough() - replica.decidedThrough();
     }
 
+    /** Whether a stop should wait for a snapshot, which the first call may start. */
+    boolean checkIsTakingLastSnapshot()
+    {
+        return retention.checkIsTakingLastSnapshot();
+    }
+
     /** Transfers leadership to the {@link Successor}. Returns false if this member does not lead, or there is none. */
     boolean handOver()
     {

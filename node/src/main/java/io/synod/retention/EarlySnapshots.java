@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.retention;
 
+import io.synod.protocol.MemberSet;
+import io.synod.protocol.Role;
 import io.synod.replica.Replica;
 
 /**
@@ -20,6 +22,7 @@ final class EarlySnapshots extends RetentionPart
     private final TruncationSnapshot cover;
     private final StoredVersions stored;
     private boolean isSecondTaken;
+    private boolean isLastTaken;
     /** The active versions and the number of commands when the last early snapshot started. */
     private long versions;
     private long commands;
@@ -73,6 +76,26 @@ final class EarlySnapshots extends RetentionPart
         final boolean isSecondDue = !isSecondTaken && !cover.isAtWork() && stored.isOutdated();
         return (activeVersions != versions || hasGrown || isSecondDue) &&
             replica.decidedThrough() > cover.newestSlot();
+    }
+
+    /**
+     * Takes a last snapshot of a small service that has no other member, so that changed code has nothing to replay.
+     * Call this until it returns false, before the member stops.
+     */
+    boolean checkIsTakingLast()
+    {
+        if (machine == null || machine.services().activeVersions() == 0 || machine.services().isAnyLarge() ||
+            MemberSet.size(replica.view().membership().members()) > 1)
+        {
+            return false;
+        }
+        if (!isLastTaken && !taker.isAtWork())
+        {
+            isLastTaken = true;
+            return replica.role() == Role.LEADER && replica.decidedSequence() > 0 &&
+                replica.decidedThrough() > cover.newestSlot() && taker.start();
+        }
+        return taker.isAtWork();
     }
 
     /** For how long {@link #work} need not be called if nothing arrives. */

@@ -190,6 +190,12 @@ public final class RetentionManager extends RetentionPart
         return requests.take(connectionId, nonce);
     }
 
+    /** See {@link EarlySnapshots#checkIsTakingLast}. */
+    public boolean checkIsTakingLastSnapshot()
+    {
+        return early.checkIsTakingLast();
+    }
+
     /** Why the log is not being truncated; {@link TruncationBlocker#NOTHING} if nothing prevents it. */
     public TruncationBlocker blocker()
     {

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.feed.EntryReader;
+import io.synod.machine.ResultsFile;
 import io.synod.machine.SkipList;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Entry;
@@ -113,7 +114,7 @@ final class ApplierAgentTest
             return true;
         };
         agent = new ApplierAgent(log, machine, box, decided::get, applied::set, (memberId, sequence, effect) ->
-            new IllegalStateException(effect), 0, 8, SkipList.read(directory),
+            new IllegalStateException(effect), 0, 8, SkipList.read(directory), new ResultsFile(directory),
             SnapshotStore.open(new DiskSnapshotStorage(directory), false), clock);
         assertFalse(box.applyShort(1), "it has not restored its snapshot yet");
         assertTrue(box.snapshots().isRestoring());

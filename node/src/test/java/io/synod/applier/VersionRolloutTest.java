@@ -75,7 +75,7 @@ final class VersionRolloutTest
         @Override
         public ServiceBuild serviceBuild()
         {
-            return new ServiceBuild(new byte[1], new byte[50], new byte[9], 1, null);
+            return new ServiceBuild(new byte[1], new byte[50], new byte[70], new byte[9], 1, null);
         }
 
         @Override
@@ -241,15 +241,15 @@ final class VersionRolloutTest
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {5, 6, 7})
+    @ValueSource(ints = {5, 6, 7, 8})
     void theOldestMemberGetsTheSchemaThatItKnows(final int level)
     {
         final VersionedPart part = versions.versioned().get(0);
-        schemaVersions[peer(1)] = 7;
+        schemaVersions[peer(1)] = 8;
         schemaVersions[peer(2)] = level;
         featureLevel = level == 6 ? 5 : level;
         work(1);
-        rollout.onVersionReport(peer(1), polls.get(peer(1)), new Report(1, part.schemaHash(7), true));
+        rollout.onVersionReport(peer(1), polls.get(peer(1)), new Report(1, part.schemaHash(8), true));
         rollout.onVersionReport(peer(2), polls.get(peer(2)), new Report(1, part.schemaHash(level), true));
 
         assertEquals(part.activation(level).capacity(), activatedLength());

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.services;
 
+import java.lang.annotation.Annotation;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -21,17 +23,20 @@ import io.synod.services.types.Shapes;
 final class AdapterRules
 {
     private static final TypeFactory TYPES = TypeFactory.defaultInstance();
-    private static final Shapes WITHOUT_ADAPTERS = new Shapes(Map.of(), new Origin(List.of()));
+    private static final Shapes WITHOUT_ADAPTERS =
+        new Shapes(Map.of(), new Origin(List.of(), List.of(), Origin.Basis.PACKAGE));
 
     private AdapterRules()
     {
     }
 
-    /** Returns the shapes with the adapters that these types and their supertypes list. */
-    static Shapes shapesOf(final Class<?>... annotated)
+    /** Returns the shapes with the adapters and the packages that these types and their supertypes list. */
+    static Shapes shapesOf(final Origin.Basis basis, final Class<?>... annotated)
     {
         final Map<Class<?>, Rule> rules = new HashMap<>();
-        Stream.of(annotated).flatMap(AdapterRules::listedBy).distinct().forEach(adapter ->
+        final Stream<Class<?>> adapters =
+            listedBy(Adapters.class, annotated).flatMap(listed -> Stream.<Class<?>>of(listed.value()));
+        adapters.distinct().forEach(adapter ->
         {
             final Class<?> kept = argumentsOf(TYPES.constructType(adapter)).get(0).getRawClass();
             if (kept == Object.class || kept.isEnum() || kept.isArray() ||
@@ -46,15 +51,15 @@ final class AdapterRules
                     "@Adapters lists two adapters for " + kept.getName() + ": remove one of them");
             }
         });
-        return new Shapes(rules, new Origin(List.of(annotated)));
+        return new Shapes(rules, new Origin(List.of(annotated),
+            listedBy(OwnPackages.class, annotated).flatMap(listed -> Stream.of(listed.value())).toList(), basis));
     }
 
-    private static Stream<Class<?>> listedBy(final Class<?> type)
+    private static <A extends Annotation> Stream<A> listedBy(final Class<A> annotation, final Class<?>... types)
     {
-        return Stream.concat(
-            Stream.ofNullable(type.getAnnotation(Adapters.class)).flatMap(listed -> Stream.of(listed.value())),
-            Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
-                .flatMap(AdapterRules::listedBy));
+        return Stream.of(types).filter(Objects::nonNull).flatMap(type -> Stream.of(
+            Stream.ofNullable(type.getAnnotation(annotation)), listedBy(annotation, type.getSuperclass()),
+            listedBy(annotation, type.getInterfaces())).flatMap(found -> found));
     }
 
     private static List<JavaType> argumentsOf(final JavaType adapter)

@@ -14,7 +14,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 
@@ -25,6 +27,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.io.SerializedString;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectWriter;
 
 import io.synod.Consistency;
 import io.synod.OrderedLog;
@@ -36,20 +39,15 @@ import io.synod.services.json.JsonOutput;
 import io.synod.services.json.JsonText;
 import io.synod.services.json.Mappers;
 import io.synod.services.json.PlainJson;
+import io.synod.services.types.ClassCache;
 
 /** A client's encoding of calls to one interface, and its decoding of their responses and of events. */
 final class CallCodec<T>
 {
-    private static final ClassValue<CallCodec<?>> KNOWN = new ClassValue<>()
-    {
-        @Override
-        protected CallCodec<?> computeValue(final Class<?> type)
-        {
-            return new CallCodec<>(type);
-        }
-    };
+    private static final ClassCache<CallCodec<?>> KNOWN = new ClassCache<>(CallCodec::new);
 
-    private static final ThreadLocal<JsonOutput> OUTPUT = ThreadLocal.withInitial(JsonOutput::new);
+    /** Those that no call is using. In a thread-local, a container's threads would keep the class loader alive. */
+    private static final Queue<JsonOutput> OUTPUTS = new ConcurrentLinkedQueue<>();
 
     /**
      * An encoded call.
@@ -254,7 +252,7 @@ final class CallCodec<T>
         remote.parameters.get(index).write(argument, out);
     }
 
-    /** Returns null if Jackson cannot write the arguments. */
+    /** Returns null if Jackson cannot write the arguments, or if a member would read other values. */
     private byte[] releasedForm(final Remote called, final Object[] arguments)
     {
         try
@@ -262,7 +260,11 @@ final class CallCodec<T>
             return write(called, arguments, (remote, index, argument, out) ->
             {
                 final ServiceMethod.Value parameter = remote.method.released.parameters().get(index);
-                mapper.writerFor(parameter.type()).writeValue(out, parameter.unwrap(argument));
+                final ObjectWriter writer = mapper.writerFor(parameter.type());
+                final String json = writer.writeValueAsString(parameter.unwrap(argument));
+                final Object read = parameter.wrap(mapper.readerFor(parameter.type()).readValue(json));
+                remote.parameters.get(index).requireSame(service.shapes, argument, read);
+                writer.writeValue(out, parameter.unwrap(argument));
             });
         }
         catch (final IOException ex)
@@ -274,7 +276,7 @@ final class CallCodec<T>
     private static byte[] write(final Remote remote, final Object[] arguments, final ArgumentWriter writer)
         throws IOException
     {
-        final JsonOutput output = OUTPUT.get();
+        final JsonOutput output = Objects.requireNonNullElseGet(OUTPUTS.poll(), JsonOutput::new);
         final JsonGenerator out = output.begin();
         out.writeStartObject();
         out.writeFieldName(remote.name);
@@ -285,7 +287,9 @@ final class CallCodec<T>
         }
         out.writeEndArray();
         out.writeEndObject();
-        return output.endAndCopy();
+        final byte[] request = output.endAndCopy();
+        OUTPUTS.add(output);
+        return request;
     }
 
     /** Sends a call. The consistency applies to a query. */

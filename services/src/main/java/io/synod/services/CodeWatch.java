@@ -1,73 +1,103 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.services;
 
+import java.time.Instant;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 
 import io.synod.services.json.Schema;
 import io.synod.services.state.CodeHash;
+import io.synod.support.ServiceHistory;
 
-/**
- * Warns if a service runs other code than the one that has activated its version. Only its author knows whether that
- * changes its behavior.
- */
-final class CodeWatch
+/** Identifies a service's code and what it has computed, so that its member can refuse code that changes the past. */
+final class CodeWatch implements ServiceHistory
 {
     /** In an activation and in snapshots: the oldest version that the activating code could run, and its hash. */
     static final String ELEMENT = Schema.SINCE_FORMAT_2 + "code";
 
-    private static final System.Logger LOG = System.getLogger(Service.class.getName());
+    /** Null unless the application accepts a replay without proof. */
+    Instant uncheckedUntil;
 
     private final ServiceCode code;
     private final ReplicatedContext context;
-    private String note = "";
+    private final LongSupplier results;
+    private final LongSupplier state;
 
-    CodeWatch(final ServiceCode code, final ReplicatedContext context)
+    CodeWatch(
+        final ServiceCode code, final ReplicatedContext context, final LongSupplier results, final LongSupplier state)
     {
         this.context = context;
         this.code = code;
+        this.results = results;
+        this.state = state;
     }
 
     /** Returns the line that an activation adds to its schema. */
     byte[] remark()
     {
-        return new Schema(new TreeMap<>()).with(ELEMENT, description()).toBytes();
-    }
-
-    private String description()
-    {
-        return oldest() + CodeHash.of(code.implementation());
-    }
-
-    private String oldest()
-    {
-        return code.oldestRunnable() + " ";
+        return new Schema(new TreeMap<>()).with(ELEMENT, code()).toBytes();
     }
 
     /** Call this after each activation and restore. */
-    void check(final int active)
+    void onActive(final int active)
     {
-        final String recorded = context.activatedCode;
-        if (active != code.version || recorded == null)
-        {
-            return;
-        }
-        if (!recorded.startsWith(oldest()))
+        if (active == code.version && context.activatedCode != null && !hasSameOldest(context.activatedCode))
         {
             // Deleting the code of older versions needs no new version. Later builds are compared with this one.
-            context.activatedCode = description();
-        }
-        else if (note.isEmpty() && !recorded.equals(description()))
-        {
-            note = "The code of the service " + code.type.service.type.getSimpleName() + " has changed, but its " +
-                "version is still " + active + ". If it behaves differently, members diverge: roll back, and make " +
-                "the change depend on a new version. Otherwise, withVersion(" + (active + 1) + ") ends this warning.";
-            LOG.log(System.Logger.Level.WARNING, note);
+            context.activatedCode = code();
         }
     }
 
-    /** Empty if no check has found a change. */
-    String note()
+    private boolean hasSameOldest(final String other)
     {
-        return note;
+        return other.startsWith(code.oldestRunnable() + " ");
+    }
+
+    @Override
+    public String name()
+    {
+        return code.type.service.type.getSimpleName();
+    }
+
+    @Override
+    public String code()
+    {
+        return code.oldestRunnable() + " " + CodeHash.of(code.implementation());
+    }
+
+    @Override
+    public String activatedCode()
+    {
+        return context.activatedCode;
+    }
+
+    @Override
+    public boolean differsFrom(final String other)
+    {
+        return hasSameOldest(other) && !other.equals(code());
+    }
+
+    @Override
+    public long steps()
+    {
+        return context.steps;
+    }
+
+    @Override
+    public long results()
+    {
+        return results.getAsLong();
+    }
+
+    @Override
+    public long state()
+    {
+        return state.getAsLong();
+    }
+
+    @Override
+    public boolean acceptsUncheckedReplay(final long timeNs)
+    {
+        return uncheckedUntil != null && !Instant.ofEpochSecond(0, timeNs).isAfter(uncheckedUntil);
     }
 }

@@ -24,9 +24,10 @@ final class Encoding
 {
     final Schema schema;
     final boolean isFormat2;
-    final boolean hasDefaultLimit;
     final Mapping mapping;
     final RequestReader requests;
+    /** Queries are never replayed, so they follow the newest rules in every version. */
+    final RequestReader queries;
 
     /** Null if the class implements {@link ManualState}. */
     final StateCodec state;
@@ -49,11 +50,13 @@ final class Encoding
         this.payloads = payloads;
         this.schema = schema;
         isFormat2 = schema.has(Schema.FORMAT);
-        hasDefaultLimit = schema.has(Schema.DEFAULT_LIMIT);
         this.timerType = schema.has(ServiceClass.TIMER) ? timerType : null;
         mapping = schema.has(Schema.SHAPES) ?
             new ShapeMapping(service, Codecs.ofMember(service.shapes, schema)) : new ReleasedMapping(service, schema);
         requests = new RequestReader(service, schema, mapping);
+        queries = !schema.has(Schema.SHAPES) || schema.has(Schema.STRICT_NULLS) ? requests :
+            new RequestReader(service, schema,
+                new ShapeMapping(service, Codecs.ofMember(service.shapes, schema.with(Schema.STRICT_NULLS, ""))));
         responses = Mappers.forResponses(schema);
         this.state = state;
     }

@@ -47,6 +47,8 @@ final class ReplicatedContext implements ServiceContext
     volatile int version;
     volatile Encoding encoding;
     long lastSequence;
+    /** How often this instance has entered {@link Phase#CHANGING}. It is not replicated. */
+    long steps;
 
     /** The value of {@link CodeWatch#ELEMENT} for the active version; null if its activation has none. */
     String activatedCode;
@@ -105,6 +107,7 @@ final class ReplicatedContext implements ServiceContext
     void enter(final Phase newPhase, final long newTimeNs)
     {
         phase = newPhase;
+        steps += newPhase == Phase.CHANGING ? 1 : 0;
         timeNs = newTimeNs;
         random = null;
         isCallerKnown = false;

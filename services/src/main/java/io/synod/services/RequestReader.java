@@ -9,6 +9,7 @@ import java.util.Map;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 
 import io.synod.services.calls.CodecException;
@@ -126,9 +127,15 @@ final class RequestReader
         catch (final IOException | RuntimeException ex)
         {
             CodecException.rethrowErrors(ex);
-            throw new Refusal(Refusal.MALFORMED, "the request is not valid JSON, is nested more than " +
-                Mappers.MAX_DEPTH + " deep, repeats a name, or has a huge number");
+            throw new Refusal(Refusal.MALFORMED, "the request is not valid JSON" + positionOf(ex) +
+                ", is nested more than " + Mappers.MAX_DEPTH + " deep, repeats a name, or has a huge number");
         }
+    }
+
+    private static String positionOf(final Exception failure)
+    {
+        return failure instanceof JsonProcessingException json && json.getLocation() != null ?
+            " near line " + json.getLocation().getLineNr() + ", column " + json.getLocation().getColumnNr() : "";
     }
 
     /** Reads up to the start of the arguments, and returns the name of the method. */

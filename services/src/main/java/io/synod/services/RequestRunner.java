@@ -186,7 +186,8 @@ final class RequestRunner
             throw new Refusal(Refusal.INACTIVE, "the service is not active yet: start it on all members with the " +
                 "same version, and check its version with synod status");
         }
-        final RequestReader.Call call = context.encoding.requests.read(bytes, length);
+        final RequestReader.Call call =
+            (isCommand ? context.encoding.requests : context.encoding.queries).read(bytes, length);
         if (isCommand)
         {
             context.quota.check(call.method());

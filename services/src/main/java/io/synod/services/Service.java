@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -68,8 +69,13 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
         stamps = new CallerStamps(code.type.schema, context::isFormat1);
         rights = new ServiceRights(stamps, heap);
         rehearsal = new MigrationRehearsal(code, state, context);
-        whole = new WholeState(state, context, failures, heap, rehearsal);
-        codeWatch = new CodeWatch(code, context);
+        codeWatch = new CodeWatch(code, context, this::digest, this::hashState);
+        whole = new WholeState(state, context, failures, heap, rehearsal, codeWatch);
+    }
+
+    private long hashState()
+    {
+        return whole.hashIfSmall();
     }
 
     /**
@@ -130,8 +136,8 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     }
 
     /**
-     * Sets the version of this code; 1 by default. Raise it whenever you add a method or a field, or change what a
-     * method does.
+     * Sets the version of this code; 1 by default. Raise it whenever you add a method or a field, or change the code.
+     * In a cluster of several members, a member refuses other code with the active version's number.
      *
      * @return this.
      */
@@ -180,6 +186,22 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     }
 
     /**
+     * Accepts that this code changes results that a member has acknowledged. By default, a member stops if the replay
+     * of its log gives other results than before its restart, or if it is alone and cannot prove that changed code
+     * gives the same. Its message has the time to pass here. {@link Instant#MAX} accepts every replay, which suits only
+     * disposable data.
+     *
+     * @param time the check resumes once a member has recorded results after this replicated time.
+     * @return this.
+     */
+    public Service<S> withUncheckedReplayUntil(final Instant time)
+    {
+        checkNotStarted();
+        codeWatch.uncheckedUntil = Objects.requireNonNull(time, "time must not be null");
+        return this;
+    }
+
+    /**
      * Sets how much heap the most recent events may take; 16 MiB by default. Each counts with its JSON, its key and 64
      * bytes. Older events stay in temporary files for some minutes, up to 32 times this size. A listener that falls
      * further behind stops with an error.
@@ -224,7 +246,7 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
 
     /**
      * Stops the member, or fails a simulation, after the first command or timer that finds a static field of the
-     * service's code changed. By default, such a change causes at most a warning at the next snapshot. The check reads
+     * service's code changed. By default, such a change fails the next snapshot, so the log is kept. This check reads
      * all those fields each time, and stops all members alike, so it is meant for tests.
      *
      * @return this.
@@ -243,9 +265,10 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
 
     private void checkStaticFields()
     {
-        if (code.isStrict)
+        final String change = code.codeOf(context.version).isStrict ? code.staticChange() : null;
+        if (change != null)
         {
-            code.codeOf(context.version).requireConstants();
+            throw new IllegalStateException(change);
         }
     }
 
@@ -422,8 +445,9 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     @Override
     public ServiceBuild serviceBuild()
     {
-        return new ServiceBuild(code.baseSchema().toBytes(), code.schemaOf100().toBytes(), codeWatch.remark(),
-            code.oldestRunnable(), new Blueprint(code.type.service.type, code.implementation(), code.version));
+        return new ServiceBuild(code.baseSchema().toBytes(), code.schemaOf100().toBytes(),
+            code.schemaOf110().toBytes(), codeWatch.remark(), code.oldestRunnable(),
+            new Blueprint(code.type.service.type, code.implementation(), code.version));
     }
 
     private record Blueprint(Class<?> service, Class<?> implementation, int version) implements ServiceBuild.Blueprint
@@ -440,7 +464,7 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     public void onActivation(final int version, final byte[] schema, final long timeNs)
     {
         state.activate(version, context.takeActivatedCode(Schema.parse(schema)));
-        codeWatch.check(version);
+        codeWatch.onActive(version);
         if (context.version == 0)
         {
             // So a position from another log is reported, instead of being mistaken for one of this log.
@@ -492,7 +516,7 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     {
         ServiceSnapshot.restoreContext(new DataInputStream(in), context, code::encodingOf);
         state.restore(in);
-        codeWatch.check(context.version);
+        codeWatch.onActive(context.version);
     }
 
     @Override
@@ -518,7 +542,7 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
             List.of(Stream.of(context.timers.all().size(), context.presences.count(), context.events.count(),
                 failures.count(), failures.last(), context.outcomes.count(), whole.size())
                 .map(String::valueOf).toList()),
-            Stream.of(state.proofNote(), rehearsal.note(), codeWatch.note()).filter(note -> !note.isEmpty())
+            Stream.of(state.proofNote(), rehearsal.note()).filter(note -> !note.isEmpty())
                 .collect(Collectors.joining(" "))), runner.counts.table(name));
     }
 }

@@ -23,6 +23,8 @@ import io.synod.services.state.NewComponents;
 import io.synod.services.state.PayloadCodec;
 import io.synod.services.state.StateCodec;
 import io.synod.services.state.StateTypes;
+import io.synod.services.types.ClassCache;
+import io.synod.services.types.Origin;
 import io.synod.services.types.Shapes;
 
 /** What all instances of one implementation share. It is built once, because reflection is slow. */
@@ -30,14 +32,8 @@ final class ServiceClass
 {
     static final String TIMER = "@timer";
 
-    private static final ClassValue<Map<Class<?>, ServiceClass>> KNOWN = new ClassValue<>()
-    {
-        @Override
-        protected Map<Class<?>, ServiceClass> computeValue(final Class<?> type)
-        {
-            return new ConcurrentHashMap<>();
-        }
-    };
+    private static final ClassCache<Map<Key, ServiceClass>> KNOWN =
+        new ClassCache<>(type -> new ConcurrentHashMap<>());
 
     final ServiceInterface service;
     final Schema schema;
@@ -57,10 +53,15 @@ final class ServiceClass
     private final List<Class<?>> classes;
     private final Map<Schema, Encoding> encodings = new ConcurrentHashMap<>();
 
-    private ServiceClass(final Class<?> type, final Class<?> implementation, final Supplier<?> instances)
+    private record Key(Class<?> service, Origin.Basis basis)
+    {
+    }
+
+    private ServiceClass(
+        final Class<?> type, final Class<?> implementation, final Supplier<?> instances, final Origin.Basis basis)
     {
         final TypeScan scan = new TypeScan();
-        service = new ServiceInterface(type, scan);
+        service = new ServiceInterface(type, scan, basis);
         final TypeFactory types = TypeFactory.defaultInstance();
         final JavaType[] payloads =
             types.findTypeParameters(types.constructType(implementation), ServiceCallbacks.class);
@@ -72,7 +73,7 @@ final class ServiceClass
         final boolean isManual = ManualState.class.isAssignableFrom(implementation);
         scan.add(Schema.STATE, isManual ? "ManualState" : "fields");
         final Object instance = isManual ? null : instances.get();
-        final Shapes shapes = AdapterRules.shapesOf(type, implementation);
+        final Shapes shapes = AdapterRules.shapesOf(basis, type, implementation);
         state = isManual ? null : scan.scanState(instance, ServiceContext.class, shapes);
         stored = StateTypes.of(instance, ServiceContext.class, timerType, scan, shapes);
         timerJson = timerType == null ? null : Codecs.ofClient(shapes).of(timerType, "ServiceCallbacks");
@@ -87,6 +88,7 @@ final class ServiceClass
         if (stored.refusal == null)
         {
             scan.add(Schema.SHAPES, "");
+            scan.add(Schema.STRICT_NULLS, "");
             service.mapping.codecs.elements().forEach(scan::add);
             Stream.ofNullable(timerType).forEach(payload -> scan.add(TIMER, TypeScan.nameOf(payload)));
         }
@@ -136,18 +138,19 @@ final class ServiceClass
     }
 
     /** {@code instances} creates an instance to inspect, if one is needed. */
-    static ServiceClass of(final Class<?> type, final Class<?> implementation, final Supplier<?> instances)
+    static ServiceClass of(
+        final Class<?> type, final Class<?> implementation, final Supplier<?> instances, final Origin.Basis basis)
     {
         return KNOWN.get(implementation)
-            .computeIfAbsent(type, key -> new ServiceClass(type, implementation, instances));
+            .computeIfAbsent(new Key(type, basis), key -> new ServiceClass(type, implementation, instances, basis));
     }
 
     /**
-     * Returns the encoding of a version that the log has activated.
+     * Checks a version that the log has activated.
      *
      * @throws SynodException if this code, which has {@code ownVersion}, cannot behave like that version.
      */
-    Encoding encodingOf(final int version, final Schema active, final int ownVersion)
+    void checkFits(final int version, final Schema active, final int ownVersion)
     {
         final String name = "the service " + service.type.getSimpleName();
         if (active.has(Schema.SHAPES) && stored.refusal != null)
@@ -184,7 +187,6 @@ final class ServiceClass
                 " to version " + version + " in the log: declare a new version, with Service.of(...).withVersion(" +
                 (version + 1) + ")");
         }
-        return encodingOf(active);
     }
 
     private List<String> newRequiredComponents(final Schema active)
@@ -206,7 +208,7 @@ final class ServiceClass
 
     private List<String> additionsSince(final Schema active)
     {
-        final Schema needed = active.has(Schema.SHAPES) ? schema.forComparisonWith(active) :
+        final Schema needed = active.has(Schema.SHAPES) ? schema.inRelease110().forComparisonWith(active) :
             active.has(Schema.FORMAT) ? released : released.inFormat1();
         final List<String> additions =
             needed.additionsSince(active).stream().map(Schema::subjectOf).distinct().toList();

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.services;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -12,6 +14,8 @@ import io.synod.failure.Reason;
 import io.synod.services.json.Schema;
 import io.synod.services.state.InitialValues;
 import io.synod.services.state.MigrationPlan;
+import io.synod.services.state.StaticFields;
+import io.synod.services.types.Origin;
 
 /** One set of a service's classes, the versions that it can run, and the code that it replaces. */
 final class ServiceCode
@@ -41,20 +45,80 @@ final class ServiceCode
     private final InitialValues initialValues;
 
     /** Null before the start, and for a {@link ManualState}. */
-    private StaticWatch statics;
+    private StaticFields.Baseline statics;
+
+    /** Why snapshots fail although this code runs a version of release 1.1.0; usually null. */
+    private String unstorable;
 
     ServiceCode(final Class<?> service, final Function<ServiceContext, ?> factory, final ServiceContext context)
     {
         this.factory = factory;
         this.context = context;
         first = Objects.requireNonNull(factory.apply(context), "the factory must not return null");
-        type = ServiceClass.of(service, first.getClass(), this::instance);
+        type = typeOf(service);
         initialValues = new InitialValues(type.stored, first);
+    }
+
+    /** Classes that release 1.1.0 has accepted for their jar must still start, so that their data opens. */
+    private ServiceClass typeOf(final Class<?> service)
+    {
+        try
+        {
+            return ServiceClass.of(service, first.getClass(), this::instance, Origin.Basis.PACKAGE);
+        }
+        catch (final IllegalArgumentException refused)
+        {
+            unstorable = refused.getMessage();
+            return typeByJar(service, any -> {}, refused);
+        }
+    }
+
+    /** Returns the classes as release 1.1.0 sees them. Throws {@code refusal} if that, or the check, fails too. */
+    private ServiceClass typeByJar(
+        final Class<?> service, final Consumer<ServiceClass> check, final RuntimeException refusal)
+    {
+        try
+        {
+            final ServiceClass byJar = ServiceClass.of(service, first.getClass(), this::instance, Origin.Basis.JAR);
+            check.accept(byJar);
+            return byJar;
+        }
+        catch (final IllegalArgumentException | SynodException likewise)
+        {
+            throw refusal;
+        }
+    }
+
+    /** Returns the classes as an activated version stores them, or throws if this code cannot behave like it. */
+    private ServiceClass typeOf(final int active, final Schema schema)
+    {
+        final Consumer<ServiceClass> check = each -> each.checkFits(active, typesIn(schema), version);
+        try
+        {
+            check.accept(type);
+            return type;
+        }
+        catch (final SynodException unfit)
+        {
+            // A new version must not carry on a refused class.
+            if (!schema.has(Schema.SHAPES) || version > active && type.stored.refusal != null)
+            {
+                throw unfit;
+            }
+            final ServiceClass byJar = typeByJar(type.service.type, check, unfit);
+            unstorable = unstorable == null ? type.stored.refusal : unstorable;
+            return byJar;
+        }
+    }
+
+    private static Schema typesIn(final Schema activated)
+    {
+        return activated.without(REPLACES::equals).without(InitialValues::isElement);
     }
 
     void start()
     {
-        statics = type.state == null ? null : new StaticWatch(type, isStrict);
+        statics = type.state == null ? null : type.stored.constants.statics.baseline();
         manualProof = type.state == null ? new ManualProof(first, context, ManualProof::freeHeap) : null;
         if (previous != null)
         {
@@ -62,32 +126,33 @@ final class ServiceCode
         }
     }
 
-    /** Warns if a static field has changed since the start. */
-    void checkConstants()
+    /** Throws if no snapshot can have the whole state, as after a change of a static field. */
+    void checkConstants() throws IOException
     {
-        if (statics != null)
+        if (unstorable != null)
         {
-            statics.check();
+            throw new IOException(unstorable);
+        }
+        final String change = staticChange();
+        if (change != null)
+        {
+            throw new IOException(change);
         }
     }
 
-    /** In the strict mode, throws if a static field has changed since the start. */
-    void requireConstants()
+    /** Describes the static fields that have changed since the start; null if none has. */
+    String staticChange()
     {
-        if (statics != null)
-        {
-            statics.requireUnchanged();
-        }
+        final List<String> changes = statics == null ? List.of() : statics.changes();
+        return changes.isEmpty() ? null : "in the service " + type.service.type.getSimpleName() + ", " +
+            String.join(" and ", changes) + " changed after startup, and a snapshot would lose that: move it into " +
+            "the state, or declare it transient if no result depends on it";
     }
 
     /** The warning for the status page; empty if there is none. */
     String note()
     {
-        if (manualProof != null)
-        {
-            return manualProof.note();
-        }
-        return statics == null ? "" : statics.note();
+        return manualProof == null ? "" : manualProof.note();
     }
 
     Class<?> implementation()
@@ -188,7 +253,13 @@ final class ServiceCode
         return activationOf(type.schema);
     }
 
-    /** What it stores instead while a member runs release 1.0.0. No such member runs classes that it refuses. */
+    /** What it stores instead while a member runs release 1.1.0. */
+    Schema schemaOf110()
+    {
+        return schema().inRelease110();
+    }
+
+    /** Likewise, for release 1.0.0. No such member runs classes that it refuses. */
     Schema schemaOf100()
     {
         return type.isReleased() ? activationOf(type.released).inRelease100() : schema();
@@ -230,14 +301,14 @@ final class ServiceCode
         {
             throw deletedTooEarly(active);
         }
-        return code.type.encodingOf(
-            active, schema.without(REPLACES::equals).without(InitialValues::isElement), code.version);
+        return code.typeOf(active, schema).encodingOf(typesIn(schema));
     }
 
     /** Throws if this code would start a field with another value; see {@link InitialValues#changedSince}. */
     void checkInitialValues(final int activated, final Schema schema, final Schema carried)
     {
-        final List<String> fields = initialValues.changedSince(schema, carried);
+        final List<String> fields =
+            new InitialValues(typeOf(activated, schema).stored, first).changedSince(schema, carried);
         if (!fields.isEmpty())
         {
             throw new SynodException(Reason.INVALID_CONFIG, "the service " + type.service.type.getSimpleName() +

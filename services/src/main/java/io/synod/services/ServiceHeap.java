@@ -47,9 +47,9 @@ final class ServiceHeap
         }
     }
 
-    void onMeasured(final long bytes, final long sequence, final boolean hasDefaultLimit)
+    void onMeasured(final long bytes, final long sequence)
     {
-        final boolean isOver = limit > 0 ? bytes > limit : hasDefaultLimit && isUnsafe(bytes);
+        final boolean isOver = limit > 0 ? bytes > limit : isUnsafe(bytes);
         order.set(quota.isSetTo(isOver, allowed) ? null : StateQuota.orderOf(sequence, isOver, allowed));
     }
 

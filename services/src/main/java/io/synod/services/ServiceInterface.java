@@ -19,19 +19,15 @@ import io.synod.services.calls.Codecs;
 import io.synod.services.json.Schema;
 import io.synod.services.json.SealedTypes;
 import io.synod.services.json.TypeScan;
+import io.synod.services.types.ClassCache;
+import io.synod.services.types.Origin;
 import io.synod.services.types.Shapes;
 
 /** The methods and events of a service's interface, which clients and members share. */
 final class ServiceInterface
 {
-    private static final ClassValue<ServiceInterface> KNOWN = new ClassValue<>()
-    {
-        @Override
-        protected ServiceInterface computeValue(final Class<?> type)
-        {
-            return new ServiceInterface(type, new TypeScan());
-        }
-    };
+    private static final ClassCache<ServiceInterface> KNOWN =
+        new ClassCache<>(type -> new ServiceInterface(type, new TypeScan(), Origin.Basis.PACKAGE));
 
     final Class<?> type;
     final Map<String, ServiceMethod> methods = new TreeMap<>();
@@ -49,7 +45,7 @@ final class ServiceInterface
     private final List<Class<?>> releasedEvents = new ArrayList<>();
 
     /** Checks an interface, and adds it to a scan. */
-    ServiceInterface(final Class<?> type, final TypeScan scan)
+    ServiceInterface(final Class<?> type, final TypeScan scan, final Origin.Basis basis)
     {
         if (!type.isInterface())
         {
@@ -72,7 +68,7 @@ final class ServiceInterface
         schema = scan.schema();
         isReleased = methods.values().stream().allMatch(method -> method.released != null) &&
             releasedEvents.containsAll(events.values());
-        shapes = AdapterRules.shapesOf(type);
+        shapes = AdapterRules.shapesOf(basis, type);
         mapping = new ShapeMapping(this, Codecs.ofClient(shapes));
         if (!isReleased && !mapping.codecs.refusals().isEmpty())
         {

@@ -4,6 +4,7 @@ package io.synod.services;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
+import io.synod.support.ServiceHistory;
 import io.synod.support.ServiceState;
 
 /**
@@ -30,6 +31,7 @@ final class WholeState implements ServiceState
     private final Failures failures;
     private final ServiceHeap heap;
     private final MigrationRehearsal rehearsal;
+    private final ServiceHistory history;
     /** The estimate of the last complete hash; 0 if there was none. */
     private long heapBytes;
     /** The length of the commands since then, and the time of the first. */
@@ -44,8 +46,10 @@ final class WholeState implements ServiceState
         final ReplicatedContext context,
         final Failures failures,
         final ServiceHeap heap,
-        final MigrationRehearsal rehearsal)
+        final MigrationRehearsal rehearsal,
+        final ServiceHistory history)
     {
+        this.history = history;
         this.rehearsal = rehearsal;
         this.state = state;
         this.context = context;
@@ -109,7 +113,7 @@ final class WholeState implements ServiceState
         if (context.isFormat2())
         {
             heap.onUsed(bytes, context.heapBytes(), false);
-            heap.onMeasured(bytes, context.lastSequence, context.encoding.hasDefaultLimit);
+            heap.onMeasured(bytes, context.lastSequence);
         }
     }
 
@@ -134,6 +138,34 @@ final class WholeState implements ServiceState
         {
             return heapBytes;
         }
+    }
+
+    /** See {@link ServiceHistory#state}. */
+    long hashIfSmall()
+    {
+        if (state.instance() instanceof ManualState manual)
+        {
+            return manual.digest();
+        }
+        final StateHash hash = new StateHash(MAX_SMALL_LENGTH, () -> {});
+        try
+        {
+            if (context.version > 0)
+            {
+                context.encoding.state.write(state.instance(), hash);
+            }
+            return DigestChain.mix(hash.value());
+        }
+        catch (final IOException tooLongOrUnstorable)
+        {
+            return 0;
+        }
+    }
+
+    @Override
+    public ServiceHistory history()
+    {
+        return history;
     }
 
     @Override

@@ -8,7 +8,7 @@
  * {@link EventStream}, {@link ManualState}, {@link Migration}, {@link Presence}, {@link Query}, {@link Result},
  * {@link Service}, {@link ServiceCallbacks}, {@link ServiceClient}, {@link ServiceContext}</dd>
  * <dt>Advanced</dt>
- * <dd>{@link ServiceRequests}</dd>
+ * <dd>{@link OwnPackages}, {@link ServiceRequests}</dd>
  * </dl>
  * May import: {@code io.synod.services.calls},
  * {@code io.synod.services.json}, {@code io.synod.services.events}, {@code io.synod.services.state},

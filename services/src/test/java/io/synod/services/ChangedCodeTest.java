@@ -2,6 +2,7 @@
 package io.synod.services;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,11 +15,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.opentest4j.ValueWrapper;
 
+import io.synod.support.ServiceHistory;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Builds that have the same version, static fields in the strict mode, and the jars of earlier builds. */
+/** Builds that have the same version, static fields, and the jars of earlier builds. */
 @Tag("slow")
 class ChangedCodeTest
 {
@@ -57,6 +61,9 @@ class ChangedCodeTest
             }
         }
         """;
+    /** The static field that each amount changes. */
+    private static final Map<Integer, String> FIELDS =
+        Map.of(7, "State.calls", 8, "Tariff.IDS", 9, "Tariff.SEEN", 10, "Tariff.last");
 
     @TempDir
     private Path directory;
@@ -73,40 +80,55 @@ class ChangedCodeTest
         return Service.fromJar(jar, "fees.Fees", "fees.Fees$State");
     }
 
-    private static String noteOf(final Host<?> host)
+    private static boolean isChanged(final Host<?> host)
     {
-        return host.service.tables().get(0).note();
+        final ServiceHistory history = host.service.serviceState().history();
+        return history.differsFrom(history.activatedCode());
     }
 
     @Test
-    void aChangedInstructionOrConstantIsReportedAfterARestoreAndAReplay() throws IOException
+    void aChangedInstructionOrConstantIsFoundAfterARestoreAndAReplay() throws IOException
     {
         final Service<?> first = build(SOURCE);
         final Host<?> host = new Host<>(first).activateWithRemarks(first);
-        assertEquals("", noteOf(host));
+        assertFalse(isChanged(host));
         for (final List<String> change : List.of(List.of("return 9", "return 8"), List.of("total +=", "total -="),
             List.of("100_000L", "100_001L"), List.of("\"fee ", "\"Fee "), List.of("case 7000", "case 7001"),
             List.of("return 55", "return 56")))
         {
-            final String note = noteOf(host.restoredAs(build(SOURCE.replace(change.get(0), change.get(1)))));
-            assertTrue(note.contains("has changed, but its version is still 1"), change::toString);
+            final Service<?> changed = build(SOURCE.replace(change.get(0), change.get(1)));
+            assertTrue(isChanged(host.restoredAs(changed)), change::toString);
         }
-        final String changed = SOURCE.replace("return 9", "return 8");
-        assertTrue(noteOf(new Host<>(build(changed)).activateWithRemarks(first)).contains("withVersion(2)"));
+        assertTrue(isChanged(new Host<>(build(SOURCE.replace("return 9", "return 8"))).activateWithRemarks(first)));
     }
 
     @Test
-    void commentsNamesANewVersionAndDeletedOldCodeAreNotReported() throws IOException
+    void commentsNamesAndDeletedOldCodeAreNoChange() throws IOException
     {
         final Service<?> first = build(SOURCE).withVersion(2);
         final Host<?> host = new Host<>(first).activateWithRemarks(first);
         final String changed = SOURCE.replace("return 9", "return 8");
-        assertEquals("", noteOf(
+        assertFalse(isChanged(
             host.restoredAs(build("// A comment.\n\n" + SOURCE.replace("amount", "cents")).withVersion(2))));
-        assertEquals("", noteOf(host.restoredAs(build(changed).withVersion(3))));
         final Host<?> cleaned = host.restoredAs(build(changed).withVersion(2).withOldestVersion(2));
-        assertEquals("", noteOf(cleaned));
-        assertTrue(noteOf(cleaned.restoredAs(build(SOURCE).withVersion(2).withOldestVersion(2))).contains("changed"));
+        assertFalse(isChanged(cleaned));
+        assertTrue(isChanged(cleaned.restoredAs(build(SOURCE).withVersion(2).withOldestVersion(2))));
+    }
+
+    @Test
+    void aSnapshotFailsOnceACommandHasChangedAStaticField() throws IOException
+    {
+        final Path classes = directory.resolve("default");
+        Sources.compile(classes, List.of(SOURCE)).close();
+        for (final Map.Entry<Integer, String> field : FIELDS.entrySet())
+        {
+            final Host<?> host = Host.active(load(classes));
+            host.command("{'charge':[1]}");
+            host.snapshot();
+            host.command("{'charge':[" + field.getKey() + "]}");
+            final String failure = assertThrows(UncheckedIOException.class, host::snapshot).getMessage();
+            assertTrue(failure.contains("the static field " + field.getValue() + " changed"), failure);
+        }
     }
 
     @Test
@@ -114,7 +136,7 @@ class ChangedCodeTest
     {
         final Path classes = directory.resolve("strict");
         Sources.compile(classes, List.of(SOURCE)).close();
-        Map.of(7, "State.calls", 8, "Tariff.IDS", 9, "Tariff.SEEN", 10, "Tariff.last").forEach((amount, field) ->
+        FIELDS.forEach((amount, field) ->
         {
             final Host<?> host = Host.active(load(classes).withStrictStaticFields());
             assertEquals("'result':100001", host.command("{'charge':[1]}"));

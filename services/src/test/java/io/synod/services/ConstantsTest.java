@@ -2,10 +2,13 @@
 package io.synod.services;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.logging.Logger;
@@ -16,12 +19,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** No snapshot has static fields, so their changes are reported, and a state must not share their objects. */
+/** No snapshot has static fields, so they must not change, and a state must not share their objects. */
 class ConstantsTest
 {
-    /** Static, because a field is logged only once, and the mutants run these tests repeatedly. */
-    private static final List<String> LOGGED = new ArrayList<>();
-
     @SuppressWarnings("ImmutableEnumChecker")
     enum Tier
     {
@@ -53,11 +53,12 @@ class ConstantsTest
         static final List<String> NAMES = new ArrayList<>();
         static final long[] TOTALS = {0};
         static final AtomicLong CALLS = new AtomicLong();
+        static final Map<String, Integer> COUNTS = new ConcurrentHashMap<>(Map.of("ann", 0));
+        static final Random DICE = new Random(1);
         static final transient List<String> CACHE = new ArrayList<>();
         static long lastId;
-        static long logged;
+        static Logger logger;
         static String greeting;
-        static Limit lastSeen;
         static List<String> recent;
         static volatile long setting;
         static State newest;
@@ -86,52 +87,25 @@ class ConstantsTest
         assertTrue(message.contains(part), message);
     }
 
-    private static String noteAfter(final Consumer<State> change) throws IOException
-    {
-        final Host<State> host = Host.active(create());
-        change.accept(host.service.state());
-        host.snapshot();
-        return host.service.tables().get(0).note();
-    }
-
-    private static void assertReported(final Consumer<State> change, final String field) throws IOException
-    {
-        final String note = noteAfter(change);
-        assertTrue(note.contains(field), note);
-    }
-
     @Test
-    void aChangedStaticFieldIsReportedAndTheSnapshotIsKept() throws IOException
+    void aChangedStaticFieldFailsTheSnapshot() throws IOException
     {
         State.greeting = null;
-        assertReported(state -> State.lastId++, "State.lastId");
-        assertReported(state -> State.greeting = "hello", "State.greeting");
-        assertReported(state -> State.NAMES.add("ann"), "State.NAMES");
-        assertReported(state -> State.TOTALS[0]++, "State.TOTALS");
-        assertReported(state -> Tier.GOLD.limit.amount++, "Tier.GOLD");
+        assertRefused(state -> State.lastId++, "State.lastId changed");
+        assertRefused(state -> State.greeting = "hello", "State.greeting changed");
+        assertRefused(state -> State.NAMES.add("ann"), "State.NAMES changed");
+        assertRefused(state -> State.TOTALS[0]++, "State.TOTALS changed");
+        assertRefused(state -> Tier.GOLD.limit.amount++, "Tier.GOLD changed");
+        assertRefused(state -> Defaults.LIMITS.get("ann").amount++, "Defaults.LIMITS changed");
     }
 
     @Test
-    void eachFieldIsLoggedOnceForAllInstances() throws IOException
+    void soDoesOneThatIsMadeForSeveralThreads() throws IOException
     {
-        final Logger logger = Logger.getLogger(Service.class.getName());
-        logger.setFilter(line -> LOGGED.add(line.getLevel() + " " + line.getMessage()));
-        try
-        {
-            assertReported(state -> State.logged++, "State.logged");
-            assertReported(state -> State.logged++, "State.logged");
-        }
-        finally
-        {
-            logger.setFilter(null);
-        }
-        assertEquals(1, LOGGED.stream().filter(line -> line.matches("WARNING .*State.logged.*")).count());
-    }
-
-    @Test
-    void aCacheMayReferToTheState() throws IOException
-    {
-        assertReported(state -> State.lastSeen = state.limit, "State.lastSeen");
+        assertRefused(state -> State.CALLS.incrementAndGet(), "State.CALLS changed");
+        assertRefused(state -> State.COUNTS.merge("ann", 1, Integer::sum), "State.COUNTS changed");
+        assertRefused(state -> State.setting = State.setting == 0 ? 1 : 0, "State.setting changed");
+        assertRefused(state -> State.DICE.nextInt(), "State.DICE changed");
     }
 
     @Test
@@ -159,23 +133,22 @@ class ConstantsTest
     }
 
     @Test
-    void metricsSettingsCachesAndAReferenceToTheServiceMayChange() throws IOException
+    void loggersTransientFieldsAndAReferenceToTheServiceMayChange() throws IOException
     {
+        State.logger = null;
         final Host<State> host = Host.active(create());
-        State.setting = State.CALLS.incrementAndGet();
+        State.logger = Logger.getLogger("constants");
         State.CACHE.add("ann");
         State.newest = host.service.state();
         State.newest.tier = Tier.GOLD;
         assertEquals(Tier.GOLD, host.restoredAs(create()).service.state().tier);
-        assertEquals("", host.service.tables().get(0).note());
     }
 
     @Test
-    void format1GetsTheReportToo() throws IOException
+    void aSnapshotOfFormat1FailsToo()
     {
         final Host<State> host = new Host<>(create()).activateInFormat1(create());
         State.lastId++;
-        assertTrue(host.snapshot().length > 0);
-        assertTrue(host.service.tables().get(0).note().contains("State.lastId"));
+        assertTrue(assertThrows(UncheckedIOException.class, host::snapshot).getMessage().contains("State.lastId"));
     }
 }

@@ -71,6 +71,12 @@ final class Host<S> implements ReplicatedStateMachine.Timers
         return activate(code, code.serviceBuild().schemaOf100());
     }
 
+    /** Activates a version as release 1.1.0 does. */
+    Host<S> activateInRelease110(final Service<?> code)
+    {
+        return activate(code, code.serviceBuild().schemaOf110());
+    }
+
     /** Activates a version as a member does, with the hash of its code. */
     Host<S> activateWithRemarks(final Service<?> code)
     {

@@ -172,14 +172,11 @@ class LargeStateTest
     }
 
     @Test
-    void anOlderServiceGetsTheDefaultLimitWithItsNextVersion() throws IOException
+    void aVersionOfRelease100HasTheDefaultLimit() throws IOException
     {
         final Host<State> older = new Host<>(service(0)).activateInRelease100(service(0));
         resize(older, 4 * MIB);
-        assertNull(measure(inHeap(older.restoredAs(service(0)), 10 * MIB)));
-
-        final Service<State> next = service(0).withVersion(2);
-        assertNotNull(measure(inHeap(older.restoredAs(next), 10 * MIB).activate(next)));
+        assertNotNull(measure(inHeap(older.restoredAs(service(0)), 10 * MIB)));
     }
 
     @Test

@@ -210,7 +210,7 @@ class ObjectGraphsTest
     @Test
     void whatWouldComeBackChangedIsRefusedByName()
     {
-        assertRefused(Book::new, book -> book.sides.add(new Side(-1)), "Side.orders", "another comparator");
+        assertRefused(Book::new, book -> book.sides.add(new Side(-1)), "Side.orders", "has a comparator");
         assertRefused(Book::new, book -> book.bid(1).price = book.bid(2).price + 1, "Side.orders", "another order");
         assertRefused(Book::new, book -> book.cheap = book.prices.headMap(11L), "Book.cheap", "view");
         assertRefused(Book::new, book -> book.ids = book.prices.keySet(), "Book.ids", "view");

@@ -43,7 +43,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class RandomCallsTest
 {
     private static final long[] SEEDS = TestSeeds.numbers(Integer.getInteger("synod.seeds", 300));
-    private static final Shapes SHAPES = new Shapes(Map.of(), new Origin(List.of(RandomCallsTest.class)));
+    private static final Shapes SHAPES =
+        new Shapes(Map.of(), new Origin(List.of(RandomCallsTest.class), List.of(), Origin.Basis.PACKAGE));
     private static final Pattern TOKEN = Pattern.compile("'[^']*'|[\\w.-]+|.");
     private static final List<String> TOKENS = List.of("null", "true", "0", "-1", "1.5", "1e999999", "1e9999999999",
         "99999999999999999999", "''", "'x'", "'NaN'", "'reversed'", "'@exact'", "'java.lang.Thread'", "[]", "{}",

@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 
 import org.junit.jupiter.api.Test;
 
+import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.support.Causes;
 
@@ -47,15 +48,35 @@ class ReleasedCallsTest
         return new Host<>(Registry.create().withVersion(2)).activateInRelease100(Registry.create());
     }
 
+    /** It has no value that the released mapping omits. */
+    private static Registry.Customer visible(final String name)
+    {
+        final Registry.Customer customer = Registry.Customer.named(name);
+        customer.id = 0;
+        customer.password = null;
+        customer.visits = 0;
+        return customer;
+    }
+
+    @Test
+    void aCallThatWouldLoseAValueFailsAndChangesNothing()
+    {
+        final Registry registry = host.client(Registry.class);
+        registry.register(visible("ann"));
+        assertEquals(Reason.UNSUPPORTED,
+            assertThrows(SynodException.class, () -> registry.register(Registry.Customer.named("bob"))).reason());
+        assertEquals(1, registry.seen().size());
+    }
+
     @Test
     void aNewClientWorksBeforeAndAfterTheActivationThatEndsTheLoss()
     {
         final Host<Registry.State> upgraded = beforeVersion2();
         final Registry registry = upgraded.client(Registry.class);
         assertEquals("42 null 0 ann BASIC ann@example.com",
-            registry.register(Registry.Customer.named("ann")).toString());
+            registry.register(visible("ann")).toString());
         final long sequence = upgraded.sequence;
-        registry.register(Registry.Customer.named("bob"));
+        registry.register(visible("bob"));
         assertEquals(sequence + 1, upgraded.sequence);
 
         upgraded.activate(upgraded.service);
@@ -73,8 +94,7 @@ class ReleasedCallsTest
     {
         final Host<Registry.State> upgraded = beforeVersion2();
         final Supplier<String> call = () -> ServiceClient.of(Registry.class, upgraded.log())
-            .withIdempotencyKey("key", Duration.ofHours(1)).blocking().register(Registry.Customer.named("ann"))
-            .toString();
+            .withIdempotencyKey("key", Duration.ofHours(1)).blocking().register(visible("ann")).toString();
         final String first = call.get();
         upgraded.activate(upgraded.service);
         assertEquals(first, call.get());
@@ -104,18 +124,18 @@ class ReleasedCallsTest
                 delayed.remove().run();
             }
         }));
-        client.call(registry -> registry.register(Registry.Customer.named("ann"))).join();
+        client.call(registry -> registry.register(visible("ann"))).join();
         delays.set(true);
         upgraded.activate(upgraded.service);
-        final CompletableFuture<?> first = client.call(registry -> registry.register(Registry.Customer.named("bob")));
-        final CompletableFuture<?> last = client.call(registry -> registry.register(Registry.Customer.named("cy")));
+        final CompletableFuture<?> first = client.call(registry -> registry.register(visible("bob")));
+        final CompletableFuture<?> last = client.call(registry -> registry.register(visible("cy")));
         while (!delayed.isEmpty())
         {
             delayed.remove().run();
         }
         assertEquals(Reason.UNSUPPORTED, Causes.reasonOf(assertThrows(CompletionException.class, first::join)));
         last.join();
-        assertEquals(List.of("0 null 0 ann BASIC ann@example.com", "7 pears 3 cy BASIC cy@example.com"),
+        assertEquals(List.of("0 null 0 ann BASIC ann@example.com", "0 null 0 cy BASIC cy@example.com"),
             upgraded.client(Registry.class).seen());
     }
 }

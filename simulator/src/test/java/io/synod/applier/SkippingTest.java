@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.StateMachineFault;
+import io.synod.machine.ResultsFile;
 import io.synod.machine.SkipList;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Entry;
@@ -119,7 +120,8 @@ public final class SkippingTest
         mailbox = new ApplierMailbox(
             problem -> {}, new Sleeper(), new Sleeper(), ApplierMailbox.DEFAULT_LENGTHS, true);
         agent = new ApplierAgent(this::read, new Machine(), mailbox, () -> LAST_SLOT, sequence -> {}, null, 0, 8,
-            SkipList.read(directory), SnapshotStore.open(new DiskSnapshotStorage(directory), false), cluster::nowNs);
+            SkipList.read(directory), new ResultsFile(directory),
+            SnapshotStore.open(new DiskSnapshotStorage(directory), false), cluster::nowNs);
         agent.onStart();
         steps = mailbox.health().badSteps();
         final long[] digests = new long[PeerIdentity.DIGESTS_LENGTH];

@@ -53,7 +53,7 @@ public final class OldCodeTest
         @Override
         public ServiceBuild serviceBuild()
         {
-            return new ServiceBuild(schema(), schema(), new byte[0], 2, null);
+            return new ServiceBuild(schema(), schema(), schema(), new byte[0], 2, null);
         }
 
         @Override

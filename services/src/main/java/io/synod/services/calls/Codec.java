@@ -3,6 +3,7 @@ package io.synod.services.calls;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.Arrays;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -13,6 +14,7 @@ import io.synod.services.json.JsonOutput;
 import io.synod.services.json.JsonText;
 import io.synod.services.json.Mappers;
 import io.synod.services.json.Schema;
+import io.synod.services.types.Shapes;
 
 /** Writes the values of one declared type as JSON, and reads them. It is thread-safe. */
 public abstract class Codec
@@ -81,6 +83,12 @@ public abstract class Codec
             in.nextToken();
             return read(in);
         }
+    }
+
+    /** Throws unless two values are the same, or would arrive as the same. */
+    public final void requireSame(final Shapes shapes, final Object sent, final Object received) throws IOException
+    {
+        require(Sameness.holds(shapes, sent, received) || Arrays.equals(toBytes(sent), toBytes(received)));
     }
 
     final void requireExactly(final Class<?> type, final Object value) throws CodecException

@@ -99,6 +99,11 @@ public final class Codecs
         return required;
     }
 
+    boolean rejectsNullPrimitives()
+    {
+        return active != null && active.has(Schema.STRICT_NULLS);
+    }
+
     /** Whether Jackson's mapping may write one of the types so far in another way. */
     public boolean differsFromJackson()
     {

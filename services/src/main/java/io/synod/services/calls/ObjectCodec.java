@@ -54,6 +54,7 @@ final class ObjectCodec extends Codec
     /** As the constructor without parameters leaves it; null if there is none. */
     private final Object prototype;
     private boolean isReshaped;
+    private boolean rejectsNullPrimitives;
 
     ObjectCodec(final String name, final Shapes shapes, final Shape shape, final boolean isOfClient)
     {
@@ -108,6 +109,7 @@ final class ObjectCodec extends Codec
         names.derived.stream().filter(name -> !used.contains(name) && codecs.add(description + "." + name, "derived"))
             .forEach(skipped::add);
         isReshaped = names.isReshaped;
+        rejectsNullPrimitives = codecs.rejectsNullPrimitives();
         // Idempotency keys compare requests as text, so a client keeps Jackson's order: a superclass comes first.
         parts.sort(isOfClient ? Comparator.comparingInt(part -> depthOf(part.field.getDeclaringClass())) :
             Comparator.comparing(part -> part.name.getValue()));
@@ -217,6 +219,10 @@ final class ObjectCodec extends Codec
     {
         try
         {
+            if (rejectsNullPrimitives && in.hasToken(JsonToken.VALUE_NULL) && part.field.getType().isPrimitive())
+            {
+                throw new CodecException("it is null, but has the type " + part.field.getType());
+            }
             return in.hasToken(JsonToken.VALUE_NULL) ? absent[part.index] : part.codec.read(in);
         }
         catch (final CodecException ex)

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 
 import io.synod.services.json.CollectionKind;
 import io.synod.services.state.Internals;
+import io.synod.services.types.ClassCache;
 import io.synod.services.types.IterationOrder;
 import io.synod.services.types.Rule;
 import io.synod.services.types.Shape;
@@ -35,21 +36,17 @@ final class Sameness
 
     /** A full stack would stop the member. */
     private static final int MAX_DEPTH = 200;
-    private static final ClassValue<Members> MEMBERS = new ClassValue<>()
+    private static final ClassCache<Members> MEMBERS = new ClassCache<>(type ->
     {
-        @Override
-        protected Members computeValue(final Class<?> type)
-        {
-            final List<Method> all = List.of(type.getMethods());
-            return new Members(
-                all.stream().anyMatch(method -> method.getName().equals("equals") &&
-                    !Modifier.isAbstract(method.getModifiers()) && method.getDeclaringClass() != Object.class),
-                all.stream().filter(method -> method.getParameterCount() == 0 &&
-                    !Modifier.isStatic(method.getModifiers()) && !Comparator.class.isAssignableFrom(type) &&
-                    Comparator.class.isAssignableFrom(method.getReturnType())).map(Method::getName).distinct().toList(),
-                Internals.stateFieldsOf(type).filter(field -> SETTINGS.contains(field.getName())).toList());
-        }
-    };
+        final List<Method> all = List.of(type.getMethods());
+        return new Members(
+            all.stream().anyMatch(method -> method.getName().equals("equals") &&
+                !Modifier.isAbstract(method.getModifiers()) && method.getDeclaringClass() != Object.class),
+            all.stream().filter(method -> method.getParameterCount() == 0 &&
+                !Modifier.isStatic(method.getModifiers()) && !Comparator.class.isAssignableFrom(type) &&
+                Comparator.class.isAssignableFrom(method.getReturnType())).map(Method::getName).distinct().toList(),
+            Internals.stateFieldsOf(type).filter(field -> SETTINGS.contains(field.getName())).toList());
+    });
 
     /** {@code comparators} are the names of public methods. */
     private record Members(boolean definesEquals, List<String> comparators, List<Field> settings)

@@ -68,6 +68,10 @@ final class ValueCodec extends Codec
     Object readValue(final JsonParser in) throws IOException
     {
         final JsonToken token = in.currentToken();
+        if (kind == Kind.STRING && (token.isNumeric() || token.isBoolean()))
+        {
+            throw new CodecException("expected String: put the value in double quotes");
+        }
         require(switch (kind)
         {
             case BOOLEAN -> token.isBoolean();

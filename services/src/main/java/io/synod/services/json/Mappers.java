@@ -16,6 +16,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.StreamWriteFeature;
+import com.fasterxml.jackson.core.util.JsonRecyclerPools;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -158,6 +159,8 @@ public final class Mappers
             .streamReadConstraints(
                 (use == Use.REQUEST ? limits.maxNestingDepth(MAX_DEPTH) : limits.maxNumberLength(Integer.MAX_VALUE))
                     .build())
+            // The default pool would leave buffers, and so the class loader, with the threads of a container.
+            .recyclerPool(JsonRecyclerPools.sharedConcurrentDequePool())
             // The shared table of names would let requests fill the heap.
             .configure(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES, use != Use.REQUEST)
             // Whether a record accepts a repeated name depends on its other components, and so on the version.

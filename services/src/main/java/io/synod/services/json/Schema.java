@@ -31,11 +31,14 @@ public record Schema(SortedMap<String, String> elements)
     /** The format of the version's snapshots and digests. Without this element, it is 1. */
     public static final String FORMAT = SINCE_FORMAT_2 + "format";
 
-    /** The state has a limit even without {@code withHeapLimit}. Release 1.0.0 does not know this element. */
+    /** Makes release 1.1.0 limit the state even without {@code withHeapLimit}. Release 1.0.0 does not know it. */
     public static final String DEFAULT_LIMIT = SINCE_FORMAT_2 + "defaultHeapLimit";
 
     /** The version keeps each class as its shape says. Release 1.0.0 does not know this element. */
     public static final String SHAPES = SINCE_FORMAT_2 + "shapes";
+
+    /** Commands may not have null for a primitive field. Release 1.1.0 does not know this element. */
+    public static final String STRICT_NULLS = SINCE_FORMAT_2 + "strictNulls";
 
     static final String OBJECT = "object";
     static final String ENUM = "enum";
@@ -77,10 +80,16 @@ public record Schema(SortedMap<String, String> elements)
         return without(element -> element.startsWith(SINCE_FORMAT_2));
     }
 
+    /** Returns the schema that release 1.1.0 derives from the same classes. */
+    public Schema inRelease110()
+    {
+        return without(STRICT_NULLS::equals);
+    }
+
     /** Returns the schema that release 1.0.0 derives from the same classes. */
     public Schema inRelease100()
     {
-        return without(element -> element.equals(DEFAULT_LIMIT) || element.equals(SHAPES) ||
+        return inRelease110().without(element -> element.equals(DEFAULT_LIMIT) || element.equals(SHAPES) ||
             element.startsWith(SINCE_FORMAT_2 + "sent "));
     }
 

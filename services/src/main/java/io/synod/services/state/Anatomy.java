@@ -101,7 +101,7 @@ final class Anatomy
     }
 
     /** Protobuf caches sizes and hash codes in ordinary fields, and its {@code equals} omits nothing else. */
-    private static boolean isMessage(final Class<?> type)
+    static boolean isMessage(final Class<?> type)
     {
         return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass).anyMatch(
             each -> each.getName().matches(".*[.]protobuf[.](ByteString|AbstractMessageLite)"));

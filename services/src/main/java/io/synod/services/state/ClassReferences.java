@@ -13,19 +13,13 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import io.synod.services.types.ClassCache;
 import io.synod.services.types.Origin;
 
 /** The classes and static fields that the code of a class uses, as its constant pool lists them (JVMS 4.4). */
 final class ClassReferences
 {
-    private static final ClassValue<ClassReferences> KNOWN = new ClassValue<>()
-    {
-        @Override
-        protected ClassReferences computeValue(final Class<?> type)
-        {
-            return new ClassReferences(type);
-        }
-    };
+    private static final ClassCache<ClassReferences> KNOWN = new ClassCache<>(ClassReferences::new);
 
     final Class<?> type;
 
@@ -58,8 +52,13 @@ final class ClassReferences
     /** Returns the references of a service's class, and of the application's classes whose code it can run. */
     static List<ClassReferences> ofApplication(final Class<?> root)
     {
-        final Predicate<Class<?>> isOwn = type -> domainOf(type).equals(domainOf(root));
-        final Set<Class<?>> roots = new LinkedHashSet<>(List.of(root));
+        return reachedFrom(List.of(root), type -> domainOf(type).equals(domainOf(root)));
+    }
+
+    /** As {@link #from}, and also follows the subclasses of sealed types. */
+    static List<ClassReferences> reachedFrom(final List<Class<?>> first, final Predicate<Class<?>> isOwn)
+    {
+        final Set<Class<?>> roots = new LinkedHashSet<>(first);
         List<ClassReferences> reached;
         do
         {

@@ -62,8 +62,9 @@ final class Comparison
         FORMAT_1("This version still has the encoding of release 0.3.0: make the field transient, or raise the " +
             "version. That resets a field that an annotation hides, and keeps it from then on"),
         CUSTOM_ENCODING("Its custom encoding must keep every field that is not transient"),
-        COLLECTION("A restore takes a comparator or a view from the field's initializer, and creates objects with " +
-            "the constructor without parameters: use a separate class or field for each order");
+        COLLECTION("A restore only adds the items to a new collection. If it has a comparator or is a view, create " +
+            "it in the field's initializer, with a separate class or field for each order. If its class keeps other " +
+            "data, such as a setting or a position, use a collection of the JDK, or name an Adapter for it");
 
         private final String advice;
 
@@ -144,8 +145,8 @@ final class Comparison
     {
         if (!isSame)
         {
-            throw new StateException("it comes back with " +
-                (scope == Scope.COLLECTION ? "another comparator, view or setting" : what) + ". " + scope.advice);
+            throw new StateException("it comes back with " + (scope == Scope.COLLECTION ?
+                "the same items, but with " + what + " inside the collection" : what) + ". " + scope.advice);
         }
     }
 

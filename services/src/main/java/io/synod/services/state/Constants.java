@@ -6,25 +6,19 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * The static fields that a service's code uses, and the fields of its enums. No snapshot has them, so the state must
- * not take a mutable object from them. A change is only reported, because it may be that of a harmless cache. Fields
- * that are transient or made for several threads are exempt.
+ * not take a mutable object from them. The search here has to stay as it is, because the outcome of activations in
+ * stored logs depends on it. {@link StaticFields} looks further, for snapshots.
  */
 public final class Constants
 {
+    public final StaticFields statics;
+
     private final StateTypes types;
 
     /** The static fields of the state's classes, which include the constants of its enums. */
@@ -34,8 +28,7 @@ public final class Constants
     private final List<Field> foreign;
 
     /** From before the first command. What a field gets later may come from the state, and differ between members. */
-    private final Baseline initial;
-    private final Set<String> reported = ConcurrentHashMap.newKeySet();
+    private final List<List<Object>> initial;
 
     Constants(final StateTypes types)
     {
@@ -51,7 +44,8 @@ public final class Constants
             .flatMap(references -> references.statics.stream()).distinct()
             .filter(field -> !own.contains(field) && !field.getType().isPrimitive())
             .filter(field -> isWatched(field) && Modifier.isFinal(field.getModifiers())).toList();
-        initial = baseline();
+        initial = own.stream().map(field -> dataIn(read(field, null))).toList();
+        statics = new StaticFields(types, classes);
     }
 
     private static boolean isWatched(final Field field)
@@ -64,6 +58,7 @@ public final class Constants
     void checkUnshared(final Predicate<Object> isInState) throws IOException
     {
         checkOwnUnshared(isInState);
+        statics.checkUnshared(isInState);
         for (final Field field : foreign)
         {
             checkField(field, dataIn(Internals.staticValueOf(field)), isInState);
@@ -75,11 +70,11 @@ public final class Constants
     {
         for (int i = 0; i < own.size(); i++)
         {
-            checkField(own.get(i), initial.values.get(i), isInState);
+            checkField(own.get(i), initial.get(i), isInState);
         }
     }
 
-    private static void checkField(final Field field, final List<Object> data, final Predicate<Object> isInState)
+    static void checkField(final Field field, final List<Object> data, final Predicate<Object> isInState)
         throws IOException
     {
         if (data.stream().anyMatch(isInState))
@@ -89,84 +84,7 @@ public final class Constants
         }
     }
 
-    /** Returns true once for each changed field, however many logs or simulated members run the service. */
-    public boolean markReported(final String change)
-    {
-        return reported.add(change);
-    }
-
-    /** Records the present values of the static fields of the state's classes. */
-    public Baseline baseline()
-    {
-        return new Baseline(own, this::dataIn);
-    }
-
-    /** Also records the static fields of the application's other classes, and those made for several threads. */
-    public Baseline strictBaseline()
-    {
-        final Class<?> root = types.root.getRawClass();
-        final Stream<Field> used = ClassReferences.ofApplication(root).stream()
-            .flatMap(references -> references.statics.stream())
-            .filter(field -> ClassReferences.domainOf(field.getDeclaringClass()).equals(ClassReferences.domainOf(root)))
-            .filter(field -> !Modifier.isTransient(field.getModifiers()) && field.trySetAccessible());
-        return new Baseline(Stream.concat(own.stream(), used).distinct().toList(),
-            value -> Stream.concat(dataIn(value).stream(), Stream.ofNullable(summaryOf(value))).toList());
-    }
-
-    /** What can be read of a value while other threads use it. */
-    private static Object summaryOf(final Object value)
-    {
-        if (value instanceof Number || value instanceof AtomicBoolean)
-        {
-            return value.toString();
-        }
-        if (value instanceof Map<?, ?> map)
-        {
-            return map.size();
-        }
-        if (value instanceof Collection<?> items)
-        {
-            return items.size();
-        }
-        return value instanceof AtomicReference<?> reference ? reference.get() : value;
-    }
-
-    /** The contents of the static fields at one time. */
-    public static final class Baseline
-    {
-        private final List<Field> fields;
-        private final Function<Object, List<Object>> contents;
-        private final List<List<Object>> values;
-
-        private Baseline(final List<Field> fields, final Function<Object, List<Object>> contents)
-        {
-            this.fields = fields;
-            this.contents = contents;
-            values = fields.stream().map(this::valuesOf).toList();
-        }
-
-        private List<Object> valuesOf(final Field field)
-        {
-            return contents.apply(read(field, null));
-        }
-
-        /** Names the fields that have changed since, as in "the static field Bank.lastId". */
-        public List<String> changes()
-        {
-            return IntStream.range(0, fields.size()).filter(this::hasChanged).mapToObj(i -> nameOf(fields.get(i)))
-                .toList();
-        }
-
-        private boolean hasChanged(final int index)
-        {
-            final List<Object> before = values.get(index);
-            final List<Object> now = valuesOf(fields.get(index));
-            return before.size() != now.size() ||
-                !IntStream.range(0, now.size()).allMatch(at -> Values.isSame(before.get(at), now.get(at)));
-        }
-    }
-
-    private static String nameOf(final Field field)
+    static String nameOf(final Field field)
     {
         return (field.isEnumConstant() ? "a field of the enum constant " : "the static field ") +
             field.getDeclaringClass().getSimpleName() + "." + field.getName();
@@ -232,7 +150,7 @@ public final class Constants
         return !container.getPackageName().equals("java.util") || container.getSimpleName().startsWith("Synchronized");
     }
 
-    private static Object read(final Field field, final Object owner)
+    static Object read(final Field field, final Object owner)
     {
         try
         {

@@ -11,6 +11,8 @@ import java.util.Date;
 import java.util.List;
 import java.util.function.Function;
 
+import io.synod.services.types.ClassCache;
+
 /** Finds out from its fields whether an object with a custom encoding may change, so that its identity matters. */
 final class CustomObjects
 {
@@ -21,18 +23,14 @@ final class CustomObjects
     {
     }
 
-    private static final ClassValue<Shape> SHAPES = new ClassValue<>()
+    private static final ClassCache<Shape> SHAPES = new ClassCache<>(type ->
     {
-        @Override
-        protected Shape computeValue(final Class<?> type)
-        {
-            final List<Field> fields = Internals.stateFieldsOf(type).toList();
-            return new Shape(
-                fields.stream().allMatch(field -> Modifier.isFinal(field.getModifiers())),
-                StoredClass.definesEquals(type),
-                fields.stream().filter(field -> !field.getType().isPrimitive()).map(Internals::reader).toList());
-        }
-    };
+        final List<Field> fields = Internals.stateFieldsOf(type).toList();
+        return new Shape(
+            fields.stream().allMatch(field -> Modifier.isFinal(field.getModifiers())),
+            StoredClass.definesEquals(type),
+            fields.stream().filter(field -> !field.getType().isPrimitive()).map(Internals::reader).toList());
+    });
 
     private CustomObjects()
     {

@@ -51,7 +51,7 @@ final class Marks
     /** {@code isActive} selects among names such as {@code Order.price}. */
     Marks(final StateTypes types, final Predicate<String> isActive)
     {
-        isOfLibrary = types.shapes.origin()::isOfLibrary;
+        isOfLibrary = type -> !types.shapes.origin().hasOwnPackage(type);
         contextType = types.contextType;
         final Schema own = types.addTo(types.visible);
         for (final StoredClass stored : types.classes.values())

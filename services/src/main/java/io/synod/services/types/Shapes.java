@@ -260,7 +260,8 @@ public final class Shapes
             if (isMarked && origin.isOfLibrary(field.getDeclaringClass()))
             {
                 return Shape.refusing(type, ", whose transient field " + field.getName() + " belongs to a library " +
-                    "and may hold data: " + ADAPT);
+                    "and may hold data: " + ADAPT + ". If the class is yours, add @OwnPackages(\"" +
+                    field.getDeclaringClass().getPackageName() + "\") to the service's interface");
             }
             if (isMarked && !isInitialized)
             {

@@ -7,6 +7,7 @@
  *          --&gt; Conventions --&gt; Rule   what the public methods of a library's class say about its contents
  *          --&gt; Origin                 whether a transient field is the application's or a library's
  *   Instances, IterationOrder         new objects, and whether members agree on a collection's order
+ *   ClassCache                        what is known about each class
  * </pre>
  *
  * May import: Jackson's descriptions of types, and Agrona.

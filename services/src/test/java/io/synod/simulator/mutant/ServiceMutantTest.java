@@ -67,7 +67,7 @@ final class ServiceMutantTest
         Mutant.of("A custom encoding may share its contents", STATE, COMPARISON, "checkNotPartlyEncoded(live);", ""),
         Mutant.of("A static field may change", STATE, "services/LiveState.java", "running.checkConstants();", ""),
         Mutant.of("Constants of other classes may be shared", STATE, "services/state/Constants.java",
-            "field : foreign)", "field : List.<Field>of())"),
+            "field : foreign)", "field : List.<Field>of())").and("statics.checkUnshared(isInState);", ""),
         Mutant.of("A value class has an identity in a payload", STATE, "services/state/PayloadCodec.java",
             " && !search.isValueObject(value)", ""),
         Mutant.of("A manual snapshot may change the digest", STATE, MANUAL, "restoredDigest != digest", "false"),

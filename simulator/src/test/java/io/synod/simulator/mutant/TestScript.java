@@ -10,6 +10,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -23,7 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Runs the {@link Test} methods of unit tests as the simulation of a {@link MutantGroup}, for rules that random
  * schedules do not reach. Of JUnit's other features, it supports
- * only {@link BeforeEach} and fields with {@link TempDir}. It omits methods with a {@link Tag}, which are slow.
+ * only {@link BeforeEach}, and fields and parameters with {@link TempDir}. It omits methods with a
+ * {@link Tag}, which are slow.
  */
 public final class TestScript
 {
@@ -48,7 +50,7 @@ public final class TestScript
                 {
                     setUp.invoke(instance);
                 }
-                method.invoke(instance);
+                method.invoke(instance, Collections.nCopies(method.getParameterCount(), directory).toArray());
             }
             catch (final InvocationTargetException ex)
             {
