@@ -143,7 +143,11 @@ class CallCommandTest
                 synod(cluster, 0, "call", "--machine=notes", "add", "1 \"ann", "{\"text\":\"é\",\"stars\":5}"));
             assertEquals("{\"sequence\":1,\"result\":[{\"stars\":5,\"text\":\"1 \\\"ann: é\"}]}",
                 synod(cluster, 0, "call", "--machine=notes", "all"));
-            assertTrue(synod(cluster, 1, "call", "--machine=notes", "add", "5", "{}").contains("not a valid String"));
+            assertTrue(synod(cluster, 1, "call", "--machine=notes", "add", "5", "{}").contains("write '\"5\"'"));
+            assertTrue(synod(cluster, 1, "call", "--machine=notes", "add", "ann", "{\"stars\":5,}")
+                .contains("argument 2 was sent as a string, because it is not valid JSON near line 1, column 12"));
+            assertTrue(synod(cluster, 1, "call", "--machine=notes", "add", "ann", "{\"stars\":null}")
+                .contains(".stars: it is null"));
             assertTrue(synod(cluster, 1, "call", "--machine=other", "all").contains("no state machine is named"));
             assertTrue(synod(cluster, 1, "call", "all").contains("not a service"));
             assertTrue(synod(cluster, 2, "call", "--machine=much-too-long", "all").contains("--machine"));

@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -14,7 +15,9 @@ import java.util.regex.Pattern;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -62,6 +65,7 @@ public final class CallCommand extends ClientCommand
         ReplicatedStateMachine.Query.MAX_LENGTH - MachineName.PREFIX_LENGTH - 200;
     private static final Pattern RESPONSE =
         Pattern.compile("\\{\"sequence\":\\d+(?:,\"error\":\"([^\"]*)\")?.*", Pattern.DOTALL);
+    private static final Pattern BLAMED_ARGUMENT = Pattern.compile("\"@malformed\",\"message\":\"argument (\\d{1,3}) ");
 
     @Mixin
     private final LogChoice log = new LogChoice();
@@ -141,7 +145,7 @@ public final class CallCommand extends ClientCommand
             out.writeArrayFieldStart(method);
             for (final String argument : arguments)
             {
-                if (isJson(argument))
+                if (mistakeIn(argument) == null)
                 {
                     out.writeRawValue(argument);
                 }
@@ -180,15 +184,41 @@ public final class CallCommand extends ClientCommand
         return request.toByteArray();
     }
 
-    private static boolean isJson(final String text)
+    /** Returns null if a text is one JSON value, and otherwise where it stops being that. */
+    private static JsonLocation mistakeIn(final String text) throws IOException
     {
         try (JsonParser in = JSON.createParser(text))
         {
-            return in.nextToken() != null && in.getText() != null && in.skipChildren().nextToken() == null;
+            return in.nextToken() != null && in.getText() != null && in.skipChildren().nextToken() == null ?
+                null : in.currentTokenLocation();
         }
-        catch (final IOException notJson)
+        catch (final JsonProcessingException notJson)
         {
-            return false;
+            return Objects.requireNonNullElse(notJson.getLocation(), JsonLocation.NA);
+        }
+    }
+
+    /** The service does not know what was typed, so it cannot explain why an argument has the wrong type. */
+    private void explainArguments(final String response) throws IOException
+    {
+        final Matcher blamed = BLAMED_ARGUMENT.matcher(response);
+        final int number = blamed.find() ? Integer.parseInt(blamed.group(1)) : 0;
+        if (number < 1 || number > arguments.size())
+        {
+            return;
+        }
+        final String argument = arguments.get(number - 1).strip();
+        final JsonLocation mistake = mistakeIn(argument);
+        final boolean isStructured = argument.startsWith("{") || argument.startsWith("[");
+        if (mistake != null && isStructured)
+        {
+            printError("argument " + number + " was sent as a string, because it is not valid JSON near line " +
+                mistake.getLineNr() + ", column " + mistake.getColumnNr() + ": use double quotes, and no comma " +
+                "after the last item");
+        }
+        else if (mistake == null && !isStructured && response.contains("double quotes"))
+        {
+            printError("to send argument " + number + " as a string, write '\"" + argument + "\"'");
         }
     }
 
@@ -225,7 +255,7 @@ public final class CallCommand extends ClientCommand
         return new String(response.get(timeoutNs, TimeUnit.NANOSECONDS), StandardCharsets.UTF_8);
     }
 
-    private int print(final String response)
+    private int print(final String response) throws IOException
     {
         final Matcher parts = RESPONSE.matcher(response);
         if (!parts.matches())
@@ -237,6 +267,7 @@ public final class CallCommand extends ClientCommand
         {
             return Exit.OK;
         }
+        explainArguments(response);
         return parts.group(1).equals("@denied") ? Exit.USAGE : Exit.FINDING;
     }
 }
