@@ -19,7 +19,8 @@
  * <li>layers that queue commands: {@code FutureLog.trackerOf}
  * <li>machine kinds: {@code MachineKind.keepsCommands}, {@code MachineKind.holdsStateInHeap}
  * <li>queries to one member: {@code Consistency.localAt}
- * <li>producers: {@code ProducerOptions.withLongAppends}, {@code ProducerOptions.asLookup}
+ * <li>producers: {@code ProducerOptions.withLongAppends}, {@code ProducerOptions.asLookup},
+ *     {@code Limits.maxAtomicLength}
  * <li>the cluster: {@code NamedLogs.isUpgraded}, {@code NamedLogs.isUpgradedTo}, {@code NamedLogs.simulatedClock},
  *     {@code NamedLogs.createOrFind}
  * <li>state machines that contain others: {@code ReplicatedStateMachine.digestParts},
