@@ -30,10 +30,10 @@ import io.synod.failure.Reason;
 import io.synod.machines.MachineLog;
 import io.synod.machines.MachineName;
 import io.synod.node.ClientConfig;
-import io.synod.node.SynodClient;
 import io.synod.protocol.ConfigException;
 import io.synod.support.Causes;
 import io.synod.tools.cli.ClientCommand;
+import io.synod.tools.cli.CommandClient;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.LogChoice;
 import io.synod.tools.cli.TimeOption;
@@ -107,9 +107,9 @@ public final class CallCommand extends ClientCommand
     {
         final byte[] request = withKey(encode(method, arguments));
         final ClientConfig config = config();
-        try (SynodClient client = SynodClient.connect(config))
+        try (CommandClient connection = CommandClient.connect(config))
         {
-            final OrderedLog whole = log.of(client, config, timeoutNs);
+            final OrderedLog whole = log.of(connection.client(), config, timeoutNs);
             return print(send(machine == null ? whole : viewOf(whole), request));
         }
         catch (final TimeoutException ex)
