@@ -261,7 +261,7 @@ public interface ReplicatedStateMachine
      */
     default boolean needsTrialRestore()
     {
-        return !(this instanceof final Versioned versioned && versioned.serviceState() != null);
+        return true;
     }
 
     /** The state between two commands, ready to be written to a file. */

@@ -499,6 +499,12 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     }
 
     @Override
+    public boolean needsTrialRestore()
+    {
+        return state.isUnverified();
+    }
+
+    @Override
     public Snapshot snapshot()
     {
         try

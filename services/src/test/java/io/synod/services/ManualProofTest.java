@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import io.synod.ReplicatedStateMachine.Snapshot;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -189,15 +190,18 @@ class ManualProofTest
             host.service.state().count = length;
             host.snapshot();
             assertEquals("", host.service.tables().get(0).note());
+            assertFalse(host.service.needsTrialRestore());
         }
     }
 
     @Test
-    void aConstructorThatRunsOutOfMemoryDoesNotFailTheSnapshot() throws IOException
+    void aConstructorThatRunsOutOfMemoryLeavesTheSnapshotToATrialRestore() throws IOException
     {
         final Host<Preallocated> host = Host.active(Service.of(StateTest.Anything.class, Preallocated::new));
+        assertFalse(host.service.needsTrialRestore());
         host.snapshot();
         assertContains(host.service.tables(), "the heap has no space");
+        assertTrue(host.service.needsTrialRestore());
     }
 
     private static void assertUnverified(final Supplier<Counter> factory, final String reason) throws IOException
@@ -205,6 +209,7 @@ class ManualProofTest
         final Host<Counter> host = host(factory, Bug.OMISSION);
         host.snapshot();
         assertContains(host.service.tables(), reason);
+        assertTrue(host.service.needsTrialRestore());
     }
 
     @Test
@@ -221,7 +226,7 @@ class ManualProofTest
     }
 
     @Test
-    void aStateThatFitsTheHeapOnlyOnceKeepsItsSnapshotsAndIsReported() throws IOException
+    void aStateThatFitsTheHeapOnlyOnceIsWrittenAndReported() throws IOException
     {
         final ReplicatedContext context = new ReplicatedContext(name -> {});
         final ManualProof proof = new ManualProof(new Counter(), context, () -> Long.BYTES);
