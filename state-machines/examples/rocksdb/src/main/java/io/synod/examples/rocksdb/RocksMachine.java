@@ -153,6 +153,13 @@ public final class RocksMachine implements ReplicatedStateMachine, AutoCloseable
         return digest;
     }
 
+    /** Two checkpoints of one state differ, which rules out a spare instance. Tests with real members restore them. */
+    @Override
+    public boolean needsTrialRestore()
+    {
+        return false;
+    }
+
     /** A checkpoint must flush the memtable, which is slow. So it is made on the snapshot thread. */
     @Override
     public Snapshot snapshot()
