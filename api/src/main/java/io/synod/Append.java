@@ -14,7 +14,7 @@ import io.synod.support.SubjectText;
 /**
  * A command with a subject or a condition, or an atomic group of such commands, for {@link OrderedLog#publish}:
  * <pre>{@code
- * long seen = listener.nextSequence() - 1;
+ * LogPosition seen = listener.position();
  * log.publish(Append.to("stock.17", "-3", Codec.utf8()).unlessSubjectAfter(seen));
  * }</pre>
  * A subject has 1 to 255 bytes of UTF-8, and contains no control character and no {@code *}.
@@ -34,7 +34,7 @@ public final class Append
 
     private Append(final byte[] subject, final byte[] command)
     {
-        this(List.of(new AppendPart(subject, copyOf(command), AppendPart.UNCONDITIONAL, false)));
+        this(List.of(new AppendPart(subject, copyOf(command), AppendPart.UNCONDITIONAL, false, 0)));
     }
 
     private static byte[] copyOf(final byte[] command)
@@ -77,7 +77,7 @@ public final class Append
         }
     }
 
-    /** Returns a command without a subject, for {@link #unlessAnyAfter} or as a part of a group. */
+    /** Returns a command without a subject, for {@link #unlessAnyAfter(LogPosition)} or as a part of a group. */
     public static Append of(final byte[] command)
     {
         return new Append(NO_SUBJECT, command);
@@ -100,32 +100,58 @@ public final class Append
     }
 
     /**
-     * Returns a copy with the condition that no command with the same subject has a greater sequence. For a group, that
-     * applies to each of its subjects.
+     * Returns a copy with the condition that the log has no command with the same subject after those that a reader has
+     * passed. For a group, that applies to each of its subjects. The append fails with {@link Reason#INVALID_POSITION}
+     * if a restore has lost any of the passed commands. All members must run release 2.0.0 or later.
      *
-     * @param sequence the position through which the caller has read the log, or 0 if it has read nothing. The
+     * @param seen from {@link Listener#position} or {@link Message#position}, also of an earlier process.
+     * @throws IllegalArgumentException if there is no subject, or a condition already.
+     */
+    public Append unlessSubjectAfter(final LogPosition seen)
+    {
+        return unlessAfter(seen.nextSequence() - 1, false, seen.timeNs());
+    }
+
+    /**
+     * Like {@link #unlessSubjectAfter(LogPosition)}, but every later command conflicts, whatever its subject.
+     *
+     * @throws IllegalArgumentException if there is a condition already.
+     */
+    public Append unlessAnyAfter(final LogPosition seen)
+    {
+        return unlessAfter(seen.nextSequence() - 1, true, seen.timeNs());
+    }
+
+    /**
+     * Returns a copy with the condition that no command with the same subject has a greater sequence. For a group, that
+     * applies to each of its subjects. A sequence does not say whether it is from before a restore, so a client that
+     * has seen a restore fails the append with {@link Reason#CLUSTER_REPLACED}. If you keep a position across restarts,
+     * use {@link #unlessSubjectAfter(LogPosition)}.
+     *
+     * @param sequence the last command that the caller has passed, or 0 if it has read nothing. The
      *                 subject's own last sequence works too, but only while that is recent; see
      *                 {@link Reason#CONDITION_TOO_OLD}.
      * @throws IllegalArgumentException if the sequence is negative, or there is no subject, or a condition already.
      */
     public Append unlessSubjectAfter(final long sequence)
     {
-        return unlessAfter(sequence, false);
+        return unlessAfter(sequence, false, LogPosition.UNKNOWN_TIME);
     }
 
     /**
-     * Returns a copy with the condition that no command at all has a greater sequence.
+     * Like {@link #unlessSubjectAfter(long)}, but every later command conflicts, whatever its subject.
      *
      * @throws IllegalArgumentException if the sequence is negative, or there is a condition already.
      */
     public Append unlessAnyAfter(final long sequence)
     {
-        return unlessAfter(sequence, true);
+        return unlessAfter(sequence, true, LogPosition.UNKNOWN_TIME);
     }
 
-    private Append unlessAfter(final long sequence, final boolean isAnySubject)
+    private Append unlessAfter(final long sequence, final boolean isAnySubject, final long timeNs)
     {
         AppendPart.checkSequence(sequence);
+        final long readNs = sequence == 0 ? LogPosition.UNKNOWN_TIME : timeNs;
         final List<AppendPart> guarded = new ArrayList<>(parts.size());
         boolean hasCondition = false;
         for (final AppendPart part : parts)
@@ -135,7 +161,8 @@ public final class Append
                 throw new IllegalArgumentException("a command can have only one condition, and this append has one");
             }
             final boolean applies = isAnySubject || part.subject().length > 0;
-            guarded.add(applies ? new AppendPart(part.subject(), part.command(), sequence, isAnySubject) : part);
+            guarded.add(
+                applies ? new AppendPart(part.subject(), part.command(), sequence, isAnySubject, readNs) : part);
             hasCondition |= applies;
         }
         if (!hasCondition)
@@ -152,7 +179,8 @@ public final class Append
     public Append mapCommands(final UnaryOperator<byte[]> conversion)
     {
         return new Append(parts.stream().map(part -> new AppendPart(part.subject(),
-            copyOf(conversion.apply(part.command().clone())), part.unlessAfter(), part.isAnySubject())).toList());
+            copyOf(conversion.apply(part.command().clone())), part.unlessAfter(), part.isAnySubject(), part.timeNs()))
+            .toList());
     }
 
     /**

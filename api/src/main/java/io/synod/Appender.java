@@ -42,13 +42,13 @@ public interface Appender extends AutoCloseable
     /** The state machine threw an exception while running a query. */
     long QUERY_FAILED = -11;
 
-    /** While a query was waiting for a command to be applied, the cluster was replaced, for example by a restore. */
+    /** The sequence of a query or a condition may be of a cluster that was replaced, for example by a restore. */
     long REPLACED = -12;
     /** Another command has violated the request's condition. */
     long CONFLICT = -13;
     /** The leader no longer remembers the subjects as far back as the condition's sequence. */
     long CONDITION_TOO_OLD = -14;
-    /** The condition's sequence is beyond the end of the log. */
+    /** The condition's sequence is beyond the end of the log, or a restore has lost the command of its position. */
     long CONDITION_BEYOND_END = -15;
     /** The request has a subject or a condition, and not all members are known to run release 1.1.0 or later. */
     long UNSUPPORTED = -16;
@@ -91,8 +91,8 @@ public interface Appender extends AutoCloseable
     }
 
     /**
-     * Offers a command with a subject and the condition of {@link Append#unlessSubjectAfter}. If it loses, the handler
-     * gets {@link AckHandler#onConflict}, and later requests are not affected.
+     * Offers a command with a subject and the condition of {@link Append#unlessSubjectAfter(long)}. If it loses, the
+     * handler gets {@link AckHandler#onConflict}, and later requests are not affected.
      *
      * @throws IllegalArgumentException if the subject is invalid, or the sequence is negative.
      */
@@ -103,7 +103,7 @@ public interface Appender extends AutoCloseable
     }
 
     /**
-     * Like {@link #offerUnlessSubjectAfter}, with the condition of {@link Append#unlessAnyAfter}.
+     * Like {@link #offerUnlessSubjectAfter}, with the condition of {@link Append#unlessAnyAfter(long)}.
      *
      * @param subject null for a command without a subject.
      */
@@ -180,17 +180,22 @@ public interface Appender extends AutoCloseable
                 "the queried member hosts no state machine: pass one to NodeBuilder.stateMachine on every member";
             case (int)QUERY_FAILED ->
                 "the state machine threw an exception in onQuery, or blocked there: see the log of the queried member";
-            case (int)REPLACED -> "the query was waiting for a command of a cluster that has been replaced, perhaps " +
-                "by a restore from a backup: repeat it with Consistency.LINEARIZABLE";
+            case (int)REPLACED -> "the request was not executed, because the cluster has been replaced, perhaps by " +
+                "a restore from a backup, and sequences now belong to other commands. Repeat a query with " +
+                "Consistency.LINEARIZABLE. For a condition, read the log again, and pass a LogPosition or use a new " +
+                "client";
             case (int)CONFLICT -> "nothing was appended, because a later command violates the condition: read it, " +
                 "and decide again";
-            case (int)CONDITION_TOO_OLD -> "nothing was appended, because the leader does not remember the subjects " +
-                "as far back as the condition's sequence: catch up, and use the position through which you have read";
-            case (int)CONDITION_BEYOND_END -> "nothing was appended, because the condition's sequence is beyond the " +
-                "end of the log: pass the last sequence that you have read, which is nextSequence() - 1. If you did, " +
-                "it is from another log, or a restore has lost commands: read the log again";
+            case (int)CONDITION_TOO_OLD -> "nothing was appended, because the condition's sequence is older than the " +
+                "subjects that the leader remembers, which are those of the last 64 MiB of the log by default. A " +
+                "retry fails too. Read the subject up to the end of the log, with a listener or 'synod tail " +
+                "--subject', and use the log's last sequence, also for a subject that has no command yet";
+            case (int)CONDITION_BEYOND_END -> "nothing was appended, because the log does not have the command that " +
+                "the condition names. Pass a LogPosition, or the last sequence that you have read. If you did, it is " +
+                "from another log, or a restore has lost commands: read the log again";
             case (int)UNSUPPORTED -> "nothing was appended, because subjects and conditions need release 1.1.0 on " +
-                "all members: upgrade or remove each member that is older, or whose release is not known yet";
+                "all members, and a condition with a LogPosition needs 2.0.0: upgrade or remove each member that is " +
+                "older, or whose release is not known yet";
             case (int)AFTER_GAP -> "the command was not sent, because an earlier one may be missing from the log: " +
                 "check that one, and send the commands again in their order";
             case (int)NOT_PERMITTED -> "the log's state machine does not allow this command with the client's " +

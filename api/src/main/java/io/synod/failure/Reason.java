@@ -90,8 +90,8 @@ public enum Reason
     /** A conditional append has lost to another command. Nothing was appended. */
     CONFLICT,
     /**
-     * The leader no longer remembers the subjects as far back as a condition's sequence. Nothing was appended. Catch up
-     * with the log, and use the position through which you have read.
+     * The leader no longer remembers the subjects as far back as a condition's sequence. Nothing was appended. Read the
+     * subject up to the end of the log, and use that position.
      */
     CONDITION_TOO_OLD;
 

@@ -7,9 +7,10 @@ package io.synod.support;
  * @param subject      the subject in UTF-8; empty if there is none.
  * @param unlessAfter  the sequence of the condition, or {@link #UNCONDITIONAL}.
  * @param isAnySubject whether every later command conflicts, and not only one with this subject.
+ * @param timeNs       the time of the command with the condition's sequence; 0 if it is not known.
  */
 @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
-public record AppendPart(byte[] subject, byte[] command, long unlessAfter, boolean isAnySubject)
+public record AppendPart(byte[] subject, byte[] command, long unlessAfter, boolean isAnySubject, long timeNs)
 {
     public static final long UNCONDITIONAL = -1;
 

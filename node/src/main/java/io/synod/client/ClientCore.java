@@ -368,6 +368,7 @@ public final class ClientCore extends MemberCore
             // End the session, because another cluster has replaced the original one. The new cluster may lack
             // acknowledged commands, and may have given this session id to another client.
             endSession(SessionEnd.UNKNOWN);
+            commands.onClusterReplaced();
             queries.onClusterReplaced();
         }
         final boolean wasServing = members.isServing(memberId);

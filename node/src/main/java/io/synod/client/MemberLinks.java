@@ -34,7 +34,13 @@ public interface MemberLinks
     /** Called when a member has reported the formation id of its log, which is not 0. */
     default void onFormation(final long formation)
     {
-        // Only links to a named log use the id, to compare it with the one that other connections have seen.
+        // Only links over a network compare the id with the one that other connections have seen.
+    }
+
+    /** Whether the connections of this client or node have seen more than one cluster at these addresses. */
+    default boolean wasReplaced()
+    {
+        return false;
     }
 
     /** Whether these are links to the replicas of a named log, which share their streams with those of other logs. */

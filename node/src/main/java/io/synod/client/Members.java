@@ -39,6 +39,7 @@ public final class Members
     private boolean isJournalFull;
     private boolean knowsProducers = true;
     private boolean takesSubjects;
+    private boolean checksPositions;
     /** The formation id, which changes when the cluster is created again or restored; 0 until a member has answered. */
     private long formation;
     private boolean wasReplaced;
@@ -269,6 +270,7 @@ public final class Members
             sessionTimeoutNs = state.sessionTimeoutNs();
             knowsProducers = state.knowsProducers();
             takesSubjects = state.takesSubjects();
+            checksPositions = state.checksPositions();
         }
         else if (memberId == leader && !state.isLeader())
         {
@@ -361,6 +363,12 @@ public final class Members
     boolean takesSubjects()
     {
         return takesSubjects;
+    }
+
+    /** The leader's {@link MemberState#checksPositions}, as last reported. */
+    boolean checksPositions()
+    {
+        return checksPositions;
     }
 
     /** Why no request can be sent to the leader now: a code of {@link Appender}, or 0 if there is no obstacle. */

@@ -41,6 +41,8 @@ final class PendingCommands
     private AckHandler handler;
     private long nowNs;
     private long resultThrough;
+    /** The id of the last request whose condition has a sequence without a time; 0 if there was none. */
+    private long lastWithBareSequence;
     /** Since when a request has been waiting for a leader that takes subjects. */
     private long unsupportedSinceNs = NEVER;
 
@@ -176,6 +178,16 @@ final class PendingCommands
         {
             return Appender.TOO_LONG;
         }
+        final boolean isBare = TaggedCommands.hasBareSequence(list, length);
+        if (isBare && (members.wasReplaced() || links.wasReplaced()))
+        {
+            return Appender.REPLACED;
+        }
+        lastWithBareSequence = isBare ? window.nextRequestId() : lastWithBareSequence;
+        if (TaggedCommands.hasPosition(list, length))
+        {
+            sender.onPosition(window.nextRequestId());
+        }
         window.tagNext(true);
         try
         {
@@ -223,7 +235,7 @@ final class PendingCommands
         {
             return Appender.TOO_LONG;
         }
-        if (members.takesSubjects())
+        if (sender.takesTagged())
         {
             unsupportedSinceNs = NEVER;
         }
@@ -233,6 +245,15 @@ final class PendingCommands
             return nowNs - unsupportedSinceNs >= SUBJECTS_WAIT_NS ? Appender.UNSUPPORTED : 0;
         }
         return members.isLeaderTooOld() && startsWithAtomic() ? ClientCore.UNSUPPORTED : 0;
+    }
+
+    /** Called after the old cluster's session has ended. No waiting condition may be judged by the new log. */
+    void onClusterReplaced()
+    {
+        if (lastWithBareSequence >= window.firstRequestId())
+        {
+            refuseAll(Appender.REPLACED);
+        }
     }
 
     void refuseAll(final long reason)

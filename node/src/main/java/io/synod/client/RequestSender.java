@@ -28,6 +28,8 @@ final class RequestSender
     private long nextToSend = 1;
     /** The greatest id of a request that was sent in this session. */
     private long sentThrough;
+    /** The id of the last request whose condition has a position; 0 if there was none. */
+    private long lastWithPosition;
     private long progressNs;
     /** The link's {@link MemberLinks#maxWholeLength} when sending last began at the oldest request. */
     private int wholeLength;
@@ -131,6 +133,19 @@ final class RequestSender
     {
         answeredThrough = requestId;
         maxUnanswered = newMaxUnanswered;
+    }
+
+    /** Called before a request is added whose condition has a position. */
+    void onPosition(final long requestId)
+    {
+        lastWithPosition = requestId;
+    }
+
+    /** Whether the leader understands all waiting requests that have a subject or a condition. */
+    boolean takesTagged()
+    {
+        return members.takesSubjects() &&
+            (members.checksPositions() || lastWithPosition < window.firstRequestId());
     }
 
     boolean wasSent(final long requestId)
@@ -335,7 +350,7 @@ final class RequestSender
     {
         final boolean isAtomic = window.atomicSize(nextToSend) > 1;
         final boolean fits = nextToSend + size <= limit || nextToSend == window.firstRequestId();
-        if (!members.takesSubjects() || window.weight(nextToSend) > maxCommandLength || !fits ||
+        if (!takesTagged() || window.weight(nextToSend) > maxCommandLength || !fits ||
             isAtomic && oldest != 0)
         {
             return false;

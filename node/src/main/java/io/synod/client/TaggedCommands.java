@@ -8,6 +8,7 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.Append;
+import io.synod.LogPosition;
 import io.synod.annotation.Internal;
 import io.synod.protocol.CommandList;
 import io.synod.protocol.TaggedCommand;
@@ -30,6 +31,7 @@ public final class TaggedCommands
         for (final AppendPart part : append.parts())
         {
             length += (long)OVERHEAD + part.command().length + part.subject().length;
+            length += part.timeNs() == LogPosition.UNKNOWN_TIME ? 0 : Long.BYTES;
         }
         return length;
     }
@@ -45,8 +47,8 @@ public final class TaggedCommands
                 part.isAnySubject() ? TaggedCommand.UNLESS_ANY_AFTER : TaggedCommand.UNLESS_SUBJECT_AFTER;
             list.putBytes(at + CommandList.HEAD_LENGTH, part.command());
             list.putBytes(at + CommandList.HEAD_LENGTH + part.command().length, part.subject());
-            at = finish(
-                list, at, part.command().length, part.subject().length, condition, Math.max(0, part.unlessAfter()));
+            at = finish(list, at, part.command().length, part.subject().length, condition,
+                Math.max(0, part.unlessAfter()), part.timeNs());
         }
         return list;
     }
@@ -64,7 +66,33 @@ public final class TaggedCommands
     {
         final int subjectLength =
             subject == null ? 0 : SubjectText.put(subject, list, CommandList.HEAD_LENGTH + commandLength);
-        return finish(list, 0, commandLength, subjectLength, condition, sequence);
+        return finish(list, 0, commandLength, subjectLength, condition, sequence, LogPosition.UNKNOWN_TIME);
+    }
+
+    /** Whether a list has a condition whose position the leader checks, which a leader of 1.1.0 would drop. */
+    static boolean hasPosition(final DirectBuffer list, final int length)
+    {
+        return hasCondition(list, length, true);
+    }
+
+    /** Whether a list has a condition whose sequence may belong to any history of the log. */
+    static boolean hasBareSequence(final DirectBuffer list, final int length)
+    {
+        return hasCondition(list, length, false);
+    }
+
+    private static boolean hasCondition(final DirectBuffer list, final int length, final boolean hasTime)
+    {
+        int end = 0;
+        while (end < length)
+        {
+            end += CommandList.HEAD_LENGTH + CommandList.lengthAt(list, end);
+            if (TaggedCommand.sequence(list, end) > 0 && TaggedCommand.hasTime(list, end) == hasTime)
+            {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static int finish(
@@ -73,11 +101,14 @@ public final class TaggedCommands
         final int commandLength,
         final int subjectLength,
         final int condition,
-        final long sequence)
+        final long sequence,
+        final long timeNs)
     {
-        final int length = commandLength + subjectLength;
-        list.putInt(at, length + TaggedCommand.TRAILER_LENGTH, ByteOrder.LITTLE_ENDIAN);
-        return TaggedCommand.putTrailer(
-            list, at + CommandList.HEAD_LENGTH + length, subjectLength, condition, sequence);
+        final int index = at + CommandList.HEAD_LENGTH + commandLength + subjectLength;
+        final int end = timeNs == LogPosition.UNKNOWN_TIME ?
+            TaggedCommand.putTrailer(list, index, subjectLength, condition, sequence) :
+            TaggedCommand.putTimedTrailer(list, index, subjectLength, condition, sequence, timeNs);
+        list.putInt(at, end - at - CommandList.HEAD_LENGTH, ByteOrder.LITTLE_ENDIAN);
+        return end;
     }
 }

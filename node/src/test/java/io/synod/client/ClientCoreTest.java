@@ -14,6 +14,7 @@ import io.synod.Acknowledged;
 import io.synod.AnswerHandler;
 import io.synod.Append;
 import io.synod.Appender;
+import io.synod.LogPosition;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Proposal;
 import io.synod.transport.client.AckRuns;
@@ -153,6 +154,36 @@ final class ClientCoreTest
         core.onMemberState(0, new MemberState().leader(Ballot.pack(1, 0), true).limits(1, 64, 4).wideWindow(32));
         core.offerTagged(list, list.capacity(), 1, false);
         assertEquals(List.of("0: tagged 7 from 1 of 1"), said.take());
+    }
+
+    @Test
+    void aConditionWithAPositionWaitsForALeaderThatChecksIt()
+    {
+        final DirectBuffer list =
+            TaggedCommands.of(Append.to("a", new byte[1]).unlessSubjectAfter(LogPosition.after(0, 5, 99)));
+        final MemberState leader = new MemberState().leader(Ballot.pack(1, 0), true).limits(1, 64, 4).wideWindow(32);
+        open(NONCE, 7);
+        core.onMemberState(0, leader.checksPositions(false));
+        core.offerTagged(list, list.capacity(), 1, false);
+        core.flush();
+        assertEquals(List.of(), said.take());
+
+        core.onMemberState(0, leader.checksPositions(true));
+        core.flush();
+        assertEquals(List.of("0: tagged 7 from 1 of 1"), said.take());
+    }
+
+    @Test
+    void anUnsentConditionIsNotSentToARestoredCluster()
+    {
+        final DirectBuffer list = TaggedCommands.of(Append.to("a", new byte[1]).unlessSubjectAfter(5));
+        final MemberState follower = new MemberState().leader(Ballot.NONE, false);
+        open(NONCE, 7);
+        core.onMemberState(0, follower.formation(1));
+        assertEquals(1, core.offerTagged(list, list.capacity(), 1, false));
+
+        core.onMemberState(0, follower.formation(2));
+        assertEquals(List.of("1 refused: " + Appender.REPLACED), outcomes);
     }
 
     @Test

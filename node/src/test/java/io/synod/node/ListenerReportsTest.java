@@ -195,6 +195,46 @@ class ListenerReportsTest
     }
 
     @Test
+    void aConditionOfAReplacedLogNeverHolds() throws Exception
+    {
+        final String members = TestCluster.membersOn(TestCluster.freePorts(1));
+        final Append sale = Append.to("stock.17", "-5", Codec.utf8());
+        try (SynodClient old = SynodClient.builder(members).connect())
+        {
+            final LogPosition seen;
+            try (SynodNode first = SynodNode.builder(0, members, directory.resolve("first")).start())
+            {
+                seen = positionAfter(old, first.publish(Append.to("stock.17", "5", Codec.utf8())).get());
+            }
+            try (SynodNode second = SynodNode.builder(0, members, directory.resolve("second")).start())
+            {
+                final LogPosition current = positionAfter(second, second.append("other", Codec.utf8()).get());
+                assertEquals(seen.nextSequence(), current.nextSequence());
+                assertEquals(Reason.CLUSTER_REPLACED, refusalOf(old, sale.unlessSubjectAfter(1)));
+                assertEquals(Reason.CLUSTER_REPLACED, refusalOf(old, sale.unlessAnyAfter(1)));
+                assertEquals(Reason.INVALID_POSITION, refusalOf(old, sale.unlessSubjectAfter(seen)));
+                assertEquals(Reason.INVALID_POSITION, refusalOf(second, sale.unlessAnyAfter(seen)));
+
+                assertEquals(2, old.publish(Append.all(List.of(sale, sale)).unlessSubjectAfter(current)).get());
+                assertEquals(Reason.CONFLICT, refusalOf(old, sale.unlessSubjectAfter(current)));
+                assertEquals(4, old.publish(Append.to("new", "", Codec.utf8()).unlessSubjectAfter(0)).get());
+                final List<String> read = new ArrayList<>();
+                try (Listener all = second.listen(
+                    Start.sequence(2), Codec.utf8(), each -> read.add(each.subject() + "=" + each.value())))
+                {
+                    assertTrue(all.awaitCaughtUp(Bus.LONG));
+                }
+                assertEquals(List.of("stock.17=-5", "stock.17=-5", "new="), read);
+            }
+        }
+    }
+
+    private static Reason refusalOf(final OrderedLog log, final Append append) throws InterruptedException
+    {
+        return Causes.reasonOf(Bus.failureOf(log.publish(append)));
+    }
+
+    @Test
     void listenersWithoutAMajorityAreNeitherServedNorHealthy() throws Exception
     {
         try (TestCluster cluster = new TestCluster(directory, 2, null);

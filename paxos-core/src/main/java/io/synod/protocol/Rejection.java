@@ -25,7 +25,7 @@ public final class Rejection
     public static final int CONFLICT = 0;
     /** The leader knows the subjects only after the rejection's sequence. */
     public static final int TOO_OLD = 1;
-    /** The log ends at the rejection's sequence, which is before that of the condition. */
+    /** The log, which ends at the rejection's sequence, does not have the command that the condition names. */
     public static final int BEYOND_END = 2;
     /** The command was refused for a {@link #cause}. The log may have a substitute for it. Since 2.0.0. */
     public static final int REFUSED = 3;

@@ -28,6 +28,7 @@ final class Conditions
     private static final int ENTRY_COST = 128;
 
     private final Leader leader;
+    private final CommandTimes times;
     private final Entry entry = new Entry();
     /** Null until it is needed. */
     private RecentSubjects subjects;
@@ -40,6 +41,7 @@ final class Conditions
     Conditions(final Leader leader)
     {
         this.leader = leader;
+        times = new CommandTimes(leader);
     }
 
     /**
@@ -58,6 +60,10 @@ final class Conditions
             final int condition = TaggedCommand.condition(list, end);
             final long after = condition == TaggedCommand.ALWAYS ? last : TaggedCommand.sequence(list, end);
             if (after > last)
+            {
+                return Rejection.of(Rejection.BEYOND_END, last);
+            }
+            if (TaggedCommand.hasTime(list, end) && times.differs(after, TaggedCommand.timeNs(list, end)))
             {
                 return Rejection.of(Rejection.BEYOND_END, last);
             }

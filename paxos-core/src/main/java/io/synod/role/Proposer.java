@@ -163,7 +163,7 @@ public final class Proposer
             final int from = end + CommandList.HEAD_LENGTH;
             final int at = bodyOffset + bodyLength;
             end = from + CommandList.lengthAt(list, end);
-            put(sessionId, firstRequestId + count++, list, from, end - TaggedCommand.TRAILER_LENGTH - from);
+            put(sessionId, firstRequestId + count++, list, from, end - TaggedCommand.trailerLength(list, end) - from);
             if (TaggedCommand.subjectLength(list, end) > 0)
             {
                 BatchDescriptor.splitSubject(

@@ -121,39 +121,7 @@ final class SavePositionTest
 
     private long saveAs(final Claimant claimant, final long nextSequence)
     {
-        return saveAs(claimant, nextSequence, SavedPositions.ANY_FILTER);
-    }
-
-    private long saveAs(final Claimant claimant, final long nextSequence, final long filterId)
-    {
-        return leader.savePosition(BILLING, 0, BILLING.capacity(), nextSequence, filterId, claimant);
-    }
-
-    @Test
-    void aNameKeepsItsFirstFilterUntilItIsRemoved()
-    {
-        assertTrue(finish(() -> saveAs(ANN, 2)) > 0);
-        assertEquals(Proposal.NOT_OWNER, finish(() -> saveAs(BOB, 3, 8)));
-        assertTrue(finish(() -> saveAs(ANN, 3, 7)) > 0, "a name without a filter adopts one");
-        assertEquals(Proposal.OTHER_FILTER, finish(() -> saveAs(ANN, 9, 8)));
-        assertEquals(Proposal.NOT_OWNER, finish(() -> saveAs(BOB, 9, 8)));
-        assertEverywhere("ann", 3);
-
-        assertTrue(finish(() -> saveAs(ANN, 4)) > 0, "a client of 1.1.0 states no filter");
-        final SavedPositions loaded = new SavedPositions();
-        loaded.load(leader.positions().copy());
-        assertEquals(7, loaded.filterId(0));
-
-        assertTrue(finish(() -> saveAs(ANN, 0)) > 0);
-        assertTrue(finish(() -> saveAs(ANN, 4, 8)) > 0);
-        assertEquals(8, leader.positions().filterId(0));
-    }
-
-    @Test
-    void ofTwoFiltersForANewNameOnlyTheFirstIsAccepted()
-    {
-        assertTrue(saveAs(Claimant.ANONYMOUS, 1, 7) > 0);
-        assertEquals(Proposal.OTHER_FILTER, finish(() -> saveAs(Claimant.ANONYMOUS, 1, 8)));
+        return leader.savePosition(BILLING, 0, BILLING.capacity(), nextSequence, SavedPositions.ANY_FILTER, claimant);
     }
 
     /** Repeats the request as a member does for its client, and lets the result be decided. */

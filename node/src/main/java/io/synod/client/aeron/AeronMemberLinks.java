@@ -117,6 +117,16 @@ public final class AeronMemberLinks implements MemberLinks
         {
             route.onFormation(formation);
         }
+        else
+        {
+            shared.directory().onFormation(formation);
+        }
+    }
+
+    @Override
+    public boolean wasReplaced()
+    {
+        return shared.directory().wasReplaced();
     }
 
     @Override

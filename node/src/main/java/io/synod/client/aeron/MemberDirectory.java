@@ -3,6 +3,7 @@ package io.synod.client.aeron;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntPredicate;
 
 import io.synod.transport.aeron.MemberAddress;
@@ -28,6 +29,8 @@ final class MemberDirectory
     private volatile int epoch;
     /** The formation id of the latest cluster that has replaced another; 0 if there has been no replacement. */
     private volatile long formation;
+    private final AtomicLong firstFormation = new AtomicLong();
+    private volatile boolean wasReplaced;
     /** The newest reported membership; null once it has been applied. */
     private volatile ClusterMembers latest;
     /** The membership need not be checked before this time. */
@@ -96,6 +99,20 @@ final class MemberDirectory
         {
             keep(reported);
         }
+    }
+
+    /** Called whenever a member reports its cluster. A new connection cannot notice a replacement by itself. */
+    void onFormation(final long reported)
+    {
+        if (!firstFormation.compareAndSet(0, reported) && firstFormation.get() != reported)
+        {
+            wasReplaced = true;
+        }
+    }
+
+    boolean wasReplaced()
+    {
+        return wasReplaced;
     }
 
     long replacedBy()

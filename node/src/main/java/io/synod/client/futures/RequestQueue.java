@@ -400,6 +400,10 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         {
             return afterGap();
         }
+        if (code == Appender.REPLACED)
+        {
+            return SynodException.of(code);
+        }
         if (code == ClientCore.UNSUPPORTED)
         {
             return new SynodException(Reason.UNSUPPORTED,

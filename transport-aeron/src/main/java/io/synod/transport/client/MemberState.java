@@ -12,6 +12,7 @@ public final class MemberState
     static final int PRODUCERS_SINCE_VERSION = 4;
     /** The first version of the client schema whose members have filters, and whose clients can read subjects. */
     public static final int SUBJECTS_SINCE_VERSION = 6;
+    static final int POSITION_CHECKS_SINCE_VERSION = 7;
     /** The first version whose clients understand SessionExpired, and refusals in acknowledgements. */
     public static final int OUTCOMES_SINCE_VERSION = 7;
 
@@ -28,6 +29,7 @@ public final class MemberState
     private long formation;
     private boolean knowsPositions = true;
     private boolean knowsProducers = true;
+    private boolean checksPositions = true;
     private boolean knowsFilters = true;
 
     /** Sets the ballot of the member's leader ({@link Ballot#NONE} if unknown), and whether the member leads. */
@@ -173,6 +175,18 @@ public final class MemberState
     public boolean knowsFilters()
     {
         return knowsFilters;
+    }
+
+    public MemberState checksPositions(final boolean newChecksPositions)
+    {
+        checksPositions = newChecksPositions;
+        return this;
+    }
+
+    /** Whether the member takes conditions that have the time of their command. */
+    public boolean checksPositions()
+    {
+        return checksPositions;
     }
 
     /** Whether a leader takes subjects and conditions. Like wide windows, they need release 1.1.0 on all members. */

@@ -158,6 +158,7 @@ public final class ReplyAdapter extends CountedFrames
             .wideWindow(Math.max(0, memberState.wideWindow()))
             .knowsPositions(frame.version() != 0)
             .knowsFilters(frame.version() >= MemberState.SUBJECTS_SINCE_VERSION)
+            .checksPositions(frame.version() >= MemberState.POSITION_CHECKS_SINCE_VERSION)
             .knowsProducers(frame.version() >= MemberState.PRODUCERS_SINCE_VERSION);
         inbox.onMemberState(memberId, state);
         return FrameError.NONE;

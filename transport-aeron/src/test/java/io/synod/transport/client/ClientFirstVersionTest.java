@@ -85,11 +85,12 @@ class ClientFirstVersionTest
     /** What an earlier version does not say is empty, or 0. */
     private static String asOf(final int version, final String today)
     {
+        final String unchecked = today.replace("checksPositions=true", "checksPositions=false");
         if (version == 6)
         {
-            return today;
+            return unchecked;
         }
-        final String narrow = today.replaceFirst("wideWindow=[0-9]+", "wideWindow=0")
+        final String narrow = unchecked.replaceFirst("wideWindow=[0-9]+", "wideWindow=0")
             .replaceAll("(knowsFilters|takesSubjects)=true", "$1=false");
         if (version == 5)
         {

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator.mutant;
+
+import java.util.List;
+
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+
+import io.synod.scripts.ReaderRulesTest;
+
+/** Mistakes in how a leader checks the filter of a name, and the position in a condition. */
+@Tag("once")
+@Tag("slow")
+final class ReaderMutantTest
+{
+    private static final String RULE = "subjects.md";
+    private static final String POSITIONS = "replica/PositionRules.java";
+    private static final String TIMES = "replica/CommandTimes.java";
+    private static final List<Mutant> MUTANTS = List.of(
+        Mutant.of("A name takes another filter", RULE, POSITIONS, "if (known != SavedPositions.ANY_FILTER)",
+            "if (known == Long.MIN_VALUE)"),
+        Mutant.of("A filter is checked while another is undecided", RULE, POSITIONS,
+            "return change(entries.propose(OwnerRecord.NEXT_SEQUENCE, record, 0, record.capacity()));",
+            "return entries.propose(OwnerRecord.NEXT_SEQUENCE, record, 0, record.capacity());"),
+        Mutant.of("Snapshots lack the filters of names", RULE, "session/SavedPositions.java",
+            "if (saved.filterId != ANY_FILTER)", "if (saved.filterId == Long.MIN_VALUE)"),
+        Mutant.of("A condition from before a restore holds", RULE, TIMES, "probe.timeNs() != timeNs",
+            "probe.timeNs() < timeNs"),
+        Mutant.of("A position in the open batch is accepted", RULE, TIMES,
+            "readSequence >= leader.proposer.nextSequence()", "readSequence > leader.proposer.nextSequence()"));
+
+    @TestFactory
+    List<DynamicTest> killsEveryMutant()
+    {
+        return MutantSuite.of(getClass(), MutantGroup.of(ReaderRulesTest.class, MUTANTS, 1));
+    }
+}
