@@ -273,7 +273,7 @@ final class NamedLogClientTest
         assertEquals(1, resultOf(other.append(command(1, 8))));
         assertTrue(resultOf(client.append(command(1, 8))) > 0);
         assertFalse(waiting.stream().anyMatch(CompletableFuture::isDone));
-        client.close();
+        client.abort();
         assertTrue(waiting.stream().allMatch(CompletableFuture::isCompletedExceptionally));
     }
 

@@ -179,6 +179,7 @@ final class NamedLogCredentialsTest
             TestCluster.await("a session", () -> other.poll(TestCluster.NOBODY) >= 0 && other.isConnected());
 
             assertFalse(waiting.get(999).isDone());
+            client.abort();
         }
     }
 
@@ -201,6 +202,7 @@ final class NamedLogCredentialsTest
 
             assertFalse(refused.isDone());
             assertEquals(0, nodes.metric(0, orders.id(), Metric.CONNECTIONS));
+            client.abort();
         }
     }
 }

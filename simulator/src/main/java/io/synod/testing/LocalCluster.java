@@ -166,7 +166,7 @@ public final class LocalCluster implements AutoCloseable
         if (node != null)
         {
             // Close outside the lock, because closing waits for handlers, which may be using the cluster.
-            node.close();
+            node.abort();
             forget(memberId, node);
         }
     }

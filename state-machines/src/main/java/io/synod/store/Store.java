@@ -278,8 +278,8 @@ public final class Store implements AutoCloseable
 
     /**
      * Runs a transaction without waiting for its result, which is faster than {@link #commit}. You will not learn
-     * whether its conditions were true or whether the store refused it. The transaction keeps its order relative to
-     * other calls.
+     * whether its conditions were true, and the future reports no refusal other than a missing right or a full store.
+     * The transaction keeps its order relative to other calls.
      *
      * @return a future that completes when the transaction is certain to run. Later transactions and linearizable reads
      * see its changes.

@@ -69,15 +69,6 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
      */
     private final CompletableFuture<T> outcome = new CompletableFuture<>();
     private final Owner owner;
-    private final Supplier<WaitCause> waitCause;
-    /** Whether the application has read this future, or attached any callback. */
-    private volatile boolean isRead;
-    private volatile boolean isHandled;
-    private volatile boolean isGivenUp;
-    /** The gap that the failure of this command belongs to; null if there is none. */
-    private volatile Gap gap;
-    /** The future that this one translates, and that must learn what the application does; null if there is none. */
-    private final AppendFuture<?> source;
     private volatile Translation<T, ?> translation;
     /** Set by the one thread that completes the {@link #translation}. */
     private volatile int isTranslated;
@@ -85,20 +76,19 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
     /** {@code waitCause} explains timeouts. */
     AppendFuture(final Owner owner, final Supplier<WaitCause> waitCause)
     {
-        this(owner, waitCause, null);
+        this(new Attention(waitCause), owner);
     }
 
-    private AppendFuture(final Owner owner, final Supplier<WaitCause> waitCause, final AppendFuture<?> source)
+    private AppendFuture(final Attention attention, final Owner owner)
     {
-        this.waitCause = waitCause;
+        super(attention);
         this.owner = owner;
-        this.source = source;
     }
 
     @Override
     public <U> CompletableFuture<U> translate(final Function<T, U> value, final UnaryOperator<Throwable> failure)
     {
-        final AppendFuture<U> translated = new AppendFuture<>(Owner.NONE, waitCause, this);
+        final AppendFuture<U> translated = new AppendFuture<>(attention, Owner.NONE);
         translation = new Translation<>(translated, value, failure);
         if (super.isDone())
         {
@@ -120,72 +110,16 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
         }
     }
 
-    @Override
-    WaitCause waitCause()
-    {
-        return waitCause.get();
-    }
-
-    private void onRead()
-    {
-        isRead = true;
-        final Gap joined = gap;
-        if (joined != null)
-        {
-            joined.see();
-        }
-        if (source != null)
-        {
-            source.onRead();
-        }
-    }
-
-    @Override
-    void onHandled()
-    {
-        isHandled = true;
-        onRead();
-        if (source != null)
-        {
-            source.onHandled();
-        }
-    }
-
-    @Override
-    void onGivenUp()
-    {
-        isGivenUp = true;
-        onRead();
-        if (source != null)
-        {
-            source.onGivenUp();
-        }
-    }
-
+    /** Whether the application has read this future, or anything depends on it. */
     boolean isRead()
     {
-        return isRead || (translation == null ? hasCallbacks() : translation.future.isRead());
-    }
-
-    boolean isHandled()
-    {
-        return isHandled;
+        return attention.isRead() || (translation == null ? hasCallbacks() : translation.future.isRead());
     }
 
     /** Whether {@code close} need not wait for this future. */
     boolean isOver()
     {
-        return isGivenUp || isDone();
-    }
-
-    /** Makes reading this future count as seeing the gap. */
-    void joinGap(final Gap newGap)
-    {
-        gap = newGap;
-        if (isRead())
-        {
-            newGap.see();
-        }
+        return attention.isGivenUp() || isDone();
     }
 
     /** Sets the outcome, which is {@code value} if {@code failure} is null. Wakes waiters, but runs no callbacks. */
@@ -217,7 +151,7 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
     @Override
     public <U> CompletableFuture<U> newIncompleteFuture()
     {
-        onRead();
+        attention.onRead();
         if (outcome.isDone() && !super.isDone())
         {
             owner.onLateCallback();
@@ -260,14 +194,14 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
     @Override
     public boolean complete(final T value)
     {
-        onGivenUp();
+        attention.onGivenUp();
         return outcome.complete(value) && super.complete(value);
     }
 
     @Override
     public boolean completeExceptionally(final Throwable reason)
     {
-        onGivenUp();
+        attention.onGivenUp();
         return outcome.completeExceptionally(reason) && super.completeExceptionally(reason);
     }
 
@@ -280,7 +214,7 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
     @Override
     public T get() throws InterruptedException, ExecutionException
     {
-        onHandled();
+        attention.onHandled();
         owner.onWaiting(1);
         try
         {
@@ -309,7 +243,7 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
     @Override
     public T join()
     {
-        onHandled();
+        attention.onHandled();
         owner.onWaiting(1);
         try
         {
@@ -372,7 +306,7 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
     {
         if (outcome.isDone())
         {
-            onRead();
+            attention.onRead();
         }
     }
 }

@@ -87,7 +87,11 @@ final class CommandLedger
             gap = new Gap(this, request.ordinal, failure, context.unseenGaps);
             request.series.gap = gap;
         }
-        request.future.joinGap(gap);
+        request.future.attention.joinGap(gap);
+        if (request.future.isRead())
+        {
+            gap.see();
+        }
         if (gap.add() == 2 && !gap.isSeen())
         {
             System.getLogger("io.synod").log(Level.WARNING, "a command has failed, and later commands of its thread " +

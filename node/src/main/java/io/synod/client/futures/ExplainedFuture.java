@@ -12,69 +12,38 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-import io.synod.client.aeron.WaitCause;
-
 /**
  * A request's future, or one that is derived from it. Its timeout exceptions explain what the client is waiting for,
  * and it reports whether the application would notice a failure.
  *
  * @param <T> the type of the result.
  */
-abstract class ExplainedFuture<T> extends CompletableFuture<T>
+class ExplainedFuture<T> extends CompletableFuture<T>
 {
-    private static final class Derived<T> extends ExplainedFuture<T>
+    final Attention attention;
+
+    ExplainedFuture(final Attention attention)
     {
-        private final ExplainedFuture<?> root;
-
-        private Derived(final ExplainedFuture<?> source)
-        {
-            root = source instanceof Derived<?> derived ? derived.root : source;
-        }
-
-        @Override
-        WaitCause waitCause()
-        {
-            return root.waitCause();
-        }
-
-        @Override
-        void onHandled()
-        {
-            root.onHandled();
-        }
-
-        @Override
-        void onGivenUp()
-        {
-            root.onGivenUp();
-        }
+        this.attention = attention;
     }
-
-    abstract WaitCause waitCause();
-
-    /** Called when the application waits for the outcome, or attaches a callback that also gets a failure. */
-    abstract void onHandled();
-
-    /** Called when the application is told that the request has no outcome yet, and may never get one. */
-    abstract void onGivenUp();
 
     @Override
     public <U> CompletableFuture<U> newIncompleteFuture()
     {
-        return new Derived<>(this);
+        return new ExplainedFuture<>(attention);
     }
 
     @Override
     public T get() throws InterruptedException, ExecutionException
     {
-        onHandled();
+        attention.onHandled();
         return super.get();
     }
 
     @Override
     public T join()
     {
-        onHandled();
+        attention.onHandled();
         return super.join();
     }
 
@@ -82,7 +51,7 @@ abstract class ExplainedFuture<T> extends CompletableFuture<T>
     public final T get(final long timeout, final TimeUnit unit)
         throws InterruptedException, ExecutionException, TimeoutException
     {
-        onHandled();
+        attention.onHandled();
         try
         {
             return await(timeout, unit);
@@ -95,8 +64,8 @@ abstract class ExplainedFuture<T> extends CompletableFuture<T>
 
     private WaitTimeoutException timedOut(final long timeoutMs)
     {
-        onGivenUp();
-        return new WaitTimeoutException(timeoutMs, waitCause());
+        attention.onGivenUp();
+        return new WaitTimeoutException(timeoutMs, attention.waitCause());
     }
 
     T await(final long timeout, final TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException
@@ -122,7 +91,7 @@ abstract class ExplainedFuture<T> extends CompletableFuture<T>
     @Override
     public final CompletableFuture<T> whenComplete(final BiConsumer<? super T, ? super Throwable> action)
     {
-        onHandled();
+        attention.onHandled();
         return super.whenComplete(action);
     }
 
@@ -130,14 +99,14 @@ abstract class ExplainedFuture<T> extends CompletableFuture<T>
     public final CompletableFuture<T> whenCompleteAsync(
         final BiConsumer<? super T, ? super Throwable> action, final Executor executor)
     {
-        onHandled();
+        attention.onHandled();
         return super.whenCompleteAsync(action, executor);
     }
 
     @Override
     public final <U> CompletableFuture<U> handle(final BiFunction<? super T, Throwable, ? extends U> function)
     {
-        onHandled();
+        attention.onHandled();
         return super.handle(function);
     }
 
@@ -145,14 +114,14 @@ abstract class ExplainedFuture<T> extends CompletableFuture<T>
     public final <U> CompletableFuture<U> handleAsync(
         final BiFunction<? super T, Throwable, ? extends U> function, final Executor executor)
     {
-        onHandled();
+        attention.onHandled();
         return super.handleAsync(function, executor);
     }
 
     @Override
     public final CompletableFuture<T> exceptionally(final Function<Throwable, ? extends T> function)
     {
-        onHandled();
+        attention.onHandled();
         return super.exceptionally(function);
     }
 
@@ -160,7 +129,7 @@ abstract class ExplainedFuture<T> extends CompletableFuture<T>
     public final CompletableFuture<T> exceptionallyCompose(
         final Function<Throwable, ? extends CompletionStage<T>> function)
     {
-        onHandled();
+        attention.onHandled();
         return super.exceptionallyCompose(function);
     }
 
@@ -168,7 +137,7 @@ abstract class ExplainedFuture<T> extends CompletableFuture<T>
     @Override
     public final CompletableFuture<T> toCompletableFuture()
     {
-        onHandled();
+        attention.onHandled();
         return this;
     }
 }

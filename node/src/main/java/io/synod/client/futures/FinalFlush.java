@@ -37,12 +37,12 @@ final class FinalFlush
         {
             await();
         }
-        final List<AppendFuture<?>> lost = pending.stream().filter(future -> !future.isHandled()).toList();
-        final String waitCause = lost.isEmpty() ? "" : lost.get(0).waitCause().text();
+        final List<AppendFuture<?>> lost = pending.stream().filter(future -> !future.attention.isHandled()).toList();
+        final String waitCause = lost.isEmpty() ? "" : lost.get(0).attention.waitCause().text();
         final List<Gap> gaps = context.unseenGaps.stream().filter(isOwn).toList();
         final long failed = gaps.stream().mapToLong(Gap::count).sum();
         // Report each command once.
-        pending.forEach(AppendFuture::onGivenUp);
+        pending.forEach(future -> future.attention.onGivenUp());
         gaps.forEach(Gap::see);
         return () -> CloseWait.report(lost.size(), waitCause, failed, gaps.isEmpty() ? null : gaps.get(0).cause);
     }
@@ -71,6 +71,6 @@ final class FinalFlush
 
     private boolean isAwaited(final AppendFuture<?> future)
     {
-        return !future.isHandled() || !future.waitCause().isObstacle();
+        return !future.attention.isHandled() || !future.attention.waitCause().isObstacle();
     }
 }
