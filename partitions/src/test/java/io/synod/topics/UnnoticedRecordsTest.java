@@ -98,12 +98,13 @@ final class UnnoticedRecordsTest
     }
 
     @Test
-    void closingTheClientWaitsForAnAtomicAppend() throws Exception
+    void closingTheClientWaitsForAtomicAppendsAndReportsThoseThatFail() throws Exception
     {
         final AtomicAppender appender = AtomicAppender.open(client.logs(), "appender").get();
         topic = Topics.on(client.logs()).create("target", 1, appender.targetOptions(LogOptions.defaults())).get();
         appender.append(new AtomicBatch().add("target/0", new byte[1]));
-        client.close();
+        appender.append(new AtomicBatch().add("absent", new byte[1]));
+        assertTrue(assertThrows(SynodException.class, client::close).getMessage().contains("could not store 1 "));
         assertEquals(1, stored());
     }
 
