@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.SynodException;
 import io.synod.simulator.mutant.TestScript;
+import io.synod.testing.LocalCluster;
 import io.synod.testkit.JavaProcess;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -141,6 +142,10 @@ class PackagingTest
         @Override
         public Object call() throws IOException
         {
+            try (LocalCluster cluster = LocalCluster.builder(1).stateMachine(Registry::create).start())
+            {
+                Service.client(Registry.class, cluster.newClient()).register(Registry.Customer.named("bob"));
+            }
             final Host<Registry.State> host = Host.active(Registry.create());
             host.client(Registry.class).register(Registry.Customer.named("ann"));
             return host.snapshot();
@@ -165,9 +170,8 @@ class PackagingTest
 
         public static void main(final String[] args) throws Exception
         {
-            // The JDK's method handles remember the last class that they were adapted to.
-            final Reference<ClassLoader> loader = deploy();
-            deploy();
+            // The JDK's shared threads keep the first loader, and its method handles the last.
+            final Reference<ClassLoader> loader = List.of(deploy(), deploy(), deploy()).get(1);
             for (int i = 0; i < 10 && !loader.refersTo(null); i++)
             {
                 System.gc();

@@ -2,8 +2,13 @@
 package io.synod.client.futures;
 
 import java.lang.System.Logger.Level;
+import java.lang.ref.Reference;
+import java.lang.ref.WeakReference;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 import io.synod.ConflictException;
@@ -27,11 +32,19 @@ final class CommandLedger
 
     private final ClientContext context;
     private final Queue<AppendFuture<?>> pending = new ConcurrentLinkedQueue<>();
-    private final ThreadLocal<Series> series = ThreadLocal.withInitial(Series::new);
+    /** A thread refers to its series weakly, or it would keep Synod's class loader alive after the client is gone. */
+    private final ThreadLocal<Reference<Series>> series = ThreadLocal.withInitial(this::newSeries);
+    /** Keeps each series for as long as its thread exists. Only a thread's first command locks it. */
+    private final Map<Thread, Series> owners = Collections.synchronizedMap(new WeakHashMap<>());
 
     CommandLedger(final ClientContext context)
     {
         this.context = context;
+    }
+
+    private Reference<Series> newSeries()
+    {
+        return new WeakReference<>(owners.computeIfAbsent(Thread.currentThread(), thread -> new Series()));
     }
 
     /** Called by the thread that hands the command over. */
@@ -41,7 +54,7 @@ final class CommandLedger
         {
             return;
         }
-        request.series = series.get();
+        request.series = series.get().get();
         request.ordinal = ++request.series.count;
         final Gap gap = request.series.gap;
         request.seenGap = gap != null && gap.isSeen() ? gap : null;
