@@ -11,18 +11,21 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.synod.OrderedLog;
 import io.synod.testing.LocalCluster;
 import io.synod.testkit.Steady;
 import io.synod.tools.cli.Exit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A command gives up after its {@code --timeout} even if the cluster stops halfway through. */
 @Tag("slow")
 @Tag("once")
 final class TimeoutsTest
 {
-    private static final byte[] LINE = ("x".repeat(500_000) + "\n").getBytes(StandardCharsets.US_ASCII);
+    /** The search for the separator is slower than reading, so the command always has a next line to send. */
+    private static final byte[] LINE = ("x".repeat(30_000) + "=value\n").getBytes(StandardCharsets.US_ASCII);
 
     @TempDir
     private Path directory;
@@ -36,35 +39,32 @@ final class TimeoutsTest
             final String members = cluster.members();
             assertEquals(0,
                 Processes.synod("topic", "create", "t", "--partitions", "1", "--members", members).exitCode());
-            final Process produce =
-                processes.pipe("errors", "topic", "produce", "t", "--timeout", "5s", "--members", members);
-            write(produce.getOutputStream(), 1);
-            assertEquals("0  1", produce.inputReader().readLine(), () -> processes.log("errors"));
+            final Process produce = processes.pipe(
+                "errors", "topic", "produce", "t", "--separator", "=", "--timeout", "5s", "--members", members);
+            final CompletableFuture<Void> input = CompletableFuture.runAsync(() -> feed(produce.getOutputStream()));
+            final OrderedLog partition = cluster.newClient().log("t/0");
+            Processes.await("records are stored", () -> partition.endSequence().join() > 300);
 
             cluster.stop(0);
-            // The queue holds a sixteenth of the heap.
-            final CompletableFuture<Void> input =
-                CompletableFuture.runAsync(() -> write(produce.getOutputStream(), 100));
 
             assertEquals(Exit.UNREACHABLE, processes.awaitExit(produce, "errors"), () -> processes.log("errors"));
-            assertEquals("unknown", produce.inputReader().readLine());
+            assertTrue(produce.inputReader().lines().anyMatch("unknown"::equals));
             input.join();
         }
     }
 
-    private static void write(final OutputStream pipe, final int lines)
+    private static void feed(final OutputStream pipe)
     {
         try
         {
-            for (int i = 0; i < lines; i++)
+            while (true)
             {
                 pipe.write(LINE);
-                pipe.flush();
             }
         }
         catch (final IOException ex)
         {
-            // The command has exited without reading all of its input.
+            // The command has exited.
             return;
         }
     }
