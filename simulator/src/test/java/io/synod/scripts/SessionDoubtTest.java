@@ -12,6 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+import io.synod.Appender;
 import io.synod.client.ClientCore;
 import io.synod.client.ClientTimes;
 import io.synod.client.MemberLinks;
@@ -109,6 +110,19 @@ public final class SessionDoubtTest
         core.work();
 
         assertEquals(List.of(SESSION + 1), sent);
+    }
+
+    @Test
+    void everyCommandOfABatchThatWasSentInAForgottenSessionIsUnknown()
+    {
+        for (int i = 0; i < 3; i++)
+        {
+            core.offer(new UnsafeBuffer(new byte[8]), 0, 8);
+        }
+        core.flush();
+        core.onSessionClosed(0, SESSION, SessionEnd.UNKNOWN);
+
+        assertEquals(Appender.UNKNOWN, core.outcomeOf(3));
     }
 
     @Test

@@ -64,6 +64,9 @@ final class ClientRulesMutantTest
         Mutant.of("A follower confirms a session", SLEEP, DOUBT, " && memberId == members.leader()", ""),
         Mutant.of("An answer to no keep-alive counts", SLEEP, DOUBT, " && askedNs != NEVER", ""),
         Mutant.of("A confirmed session stays in doubt", SLEEP, DOUBT, "sender.resume();", ""),
+        Mutant.of("Only the first request of a batch is treated as sent", "5, I14", "client/RequestSender.java",
+            "sentThrough = Math.max(sentThrough, nextToSend - 1);",
+            "sentThrough = Math.max(sentThrough, nextToSend - size);"),
         Mutant.of("Answers from before a reconnection count", SLEEP, "client/ClientCore.java",
             "doubt.askAgain();", ""));
 
