@@ -3,7 +3,6 @@ package io.synod.server;
 
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 
 import org.agrona.DirectBuffer;
 
@@ -268,14 +267,16 @@ final class ClientAppends
         final DirectBuffer substitute)
     {
         final int cause = isDenied ? Rejection.NOT_PERMITTED : Rejection.LIMIT_REACHED;
-        final LongSupplier offer =
-            () -> offer(connection, requestId, count, isTagged, substitute, 0, substitute.capacity());
-        if (!recordsRefusals(connection))
+        // Once this is true for a connection, it stays true.
+        final boolean isRecorded = recordsRefusals(connection);
+        if (isRecorded && (substitute == null || count > 1))
         {
-            return offer.getAsLong();
+            return replica.refuse(connection.sessionId, requestId, count, cause);
         }
-        return substitute == null || count > 1 ?
-            replica.refuse(connection.sessionId, requestId, count, cause) : replica.offerSubstitute(cause, offer);
+        replica.substituteFor(isRecorded ? cause : 0);
+        final long result = offer(connection, requestId, count, isTagged, substitute, 0, substitute.capacity());
+        replica.substituteFor(0);
+        return result;
     }
 
     private boolean recordsRefusals(final Connection connection)

@@ -167,6 +167,7 @@ final class FullDisksTest
                 appender.poll(TestCluster.NOBODY);
                 return appender.obstacle() == Appender.JOURNAL_FULL;
             });
+            appender.abort();
         }
     }
 

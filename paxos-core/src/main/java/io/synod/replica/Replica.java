@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.replica;
 
-import java.util.function.LongSupplier;
-
 import org.agrona.DirectBuffer;
 
 import io.synod.annotation.Internal;
@@ -232,20 +230,12 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * Runs {@code offer}, which offers the substitute for a refused command, and records the cause with it. The
-     * request's outcome is then a {@link io.synod.protocol.Rejection}.
+     * Declares that the commands offered from now on are substitutes for refused ones, whose outcome is a
+     * {@link io.synod.protocol.Rejection} with this cause. The cause 0 ends that.
      */
-    public long offerSubstitute(final int cause, final LongSupplier offer)
+    public void substituteFor(final int cause)
     {
         leader.proposer.substituteFor(cause);
-        try
-        {
-            return offer.getAsLong();
-        }
-        finally
-        {
-            leader.proposer.substituteFor(0);
-        }
     }
 
     /** Uses up a session's next requests, which are refused for a cause of {@link io.synod.protocol.Rejection}. */

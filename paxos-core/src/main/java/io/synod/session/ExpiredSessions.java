@@ -1,11 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.session;
 
-import java.util.Iterator;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
-
 /**
  * The outcomes of the sessions that have expired most recently, for clients that outlive their sessions. They follow
  * from the decided log, so a member that has them is right. Members need not agree on which ones they still have, and
@@ -13,17 +8,21 @@ import java.util.concurrent.TimeUnit;
  */
 public final class ExpiredSessions
 {
-    private static final long RETENTION_NS = TimeUnit.DAYS.toNanos(1);
+    private static final long RETENTION_NS = 24 * 3600 * 1_000_000_000L;
 
     /** What a session had stored when it expired. */
     public static final class Outcomes
     {
+        private final long sessionId;
         private final SequenceRuns runs;
         private final long owner;
         private final long expiredNs;
+        /** The session that expired next. */
+        private Outcomes next;
 
-        private Outcomes(final SequenceRuns runs, final long owner, final long expiredNs)
+        private Outcomes(final long sessionId, final SequenceRuns runs, final long owner, final long expiredNs)
         {
+            this.sessionId = sessionId;
             this.runs = runs;
             this.owner = owner;
             this.expiredNs = expiredNs;
@@ -48,8 +47,10 @@ public final class ExpiredSessions
         }
     }
 
-    /** In the order of their expiry. */
-    private final Map<Long, Outcomes> sessions = new LinkedHashMap<>();
+    /** A list, which costs an idle log no memory. It is searched only for sessions that are not open. */
+    private Outcomes oldest;
+    private Outcomes newest;
+    private int size;
     private int maxSessions;
 
     ExpiredSessions(final int maxSessions)
@@ -60,7 +61,12 @@ public final class ExpiredSessions
     /** Null if the session has not expired, or is forgotten. */
     public Outcomes find(final long sessionId)
     {
-        return sessions.isEmpty() ? null : sessions.get(sessionId);
+        Outcomes found = oldest;
+        while (found != null && found.sessionId != sessionId)
+        {
+            found = found.next;
+        }
+        return found;
     }
 
     long ownerOf(final long sessionId)
@@ -71,23 +77,34 @@ public final class ExpiredSessions
 
     void add(final long sessionId, final SequenceRuns runs, final long owner, final long timeNs)
     {
-        sessions.put(sessionId, new Outcomes(runs, owner, timeNs));
+        final Outcomes added = new Outcomes(sessionId, runs, owner, timeNs);
+        if (size == 0)
+        {
+            oldest = added;
+        }
+        else
+        {
+            newest.next = added;
+        }
+        newest = added;
+        size++;
         prune(timeNs);
     }
 
     void prune(final long timeNs)
     {
-        final Iterator<Outcomes> oldest = sessions.values().iterator();
-        while (oldest.hasNext() && (timeNs - oldest.next().expiredNs >= RETENTION_NS || sessions.size() > maxSessions))
+        while (size > 0 && (size > maxSessions || timeNs - oldest.expiredNs >= RETENTION_NS))
         {
-            oldest.remove();
+            oldest = oldest.next;
+            size--;
         }
+        newest = size == 0 ? null : newest;
     }
 
     /** Keeps no sessions from now on. */
     void disable()
     {
         maxSessions = 0;
-        sessions.clear();
+        prune(0);
     }
 }
