@@ -240,7 +240,10 @@ class LargeStateTest
             final Blob blob = ServiceClient.of(Blob.class, cluster.newClient()).withTimeout(PATIENCE).blocking();
             blob.resize(MIB, PADDING);
 
-            await("the difference", () -> tryResize(blob, MIB) && IntStream.range(0, 2)
+            // Members that differ stop answering, so the commands that keep them hashing are only appended.
+            final byte[] resize = Service.encode(Blob.class, service -> service.resize(MIB, ""));
+            await("the difference", () -> cluster.node(0).append(resize).handle((sequence, ex) -> ex == null).join() &&
+                IntStream.range(0, 2)
                 .allMatch(id -> cluster.node(id).metrics().contains("{kind=\"states_differ\"} 1")));
         }
     }
