@@ -132,6 +132,7 @@ final class NodeLogTest
             TestCluster.await("the warning", () -> lines.all.stream().anyMatch(line ->
                 line.matches("WARNING append has waited for \\d+ s, and is still waiting: no member is reachable.*")));
             assertFalse(waiting.isDone());
+            client.abort();
         }
     }
 
