@@ -347,8 +347,8 @@ public interface OrderedLog extends AutoCloseable
      * @param value the value; not null.
      * @param codec encodes the value.
      * @param <T>   the type of the value.
-     * @return the command's sequence. If the codec fails, nothing is appended, and the future fails with an
-     *         {@link IllegalArgumentException} whose cause is the codec's exception.
+     * @return the command's sequence.
+     * @throws IllegalArgumentException if the codec fails, with its exception as the cause.
      * @throws InterruptedException if this thread is interrupted while it encodes or waits for capacity.
      */
     default <T> CompletableFuture<Long> append(final T value, final Codec<T> codec) throws InterruptedException
@@ -366,8 +366,9 @@ public interface OrderedLog extends AutoCloseable
         }
         catch (final Exception ex)
         {
-            return CompletableFuture.failedFuture(new IllegalArgumentException(
-                "a " + value.getClass().getName() + " cannot be encoded, so it was not appended: " + ex, ex));
+            // A caller that waits only for its last command would overlook a failed future.
+            throw new IllegalArgumentException(
+                "a " + value.getClass().getName() + " cannot be encoded, so it was not appended: " + ex, ex);
         }
         return append(command);
     }

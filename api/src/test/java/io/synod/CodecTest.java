@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -123,9 +122,7 @@ final class CodecTest
         final Sink log = new Sink();
         for (final Codec<String> codec : List.of(Codec.utf8(), Codec.<String>of(value -> null, command -> "")))
         {
-            final CompletableFuture<Long> refused = log.append("\uD83D", codec);
-            assertInstanceOf(
-                IllegalArgumentException.class, assertThrows(ExecutionException.class, refused::get).getCause());
+            assertThrows(IllegalArgumentException.class, () -> log.append("\uD83D", codec));
         }
         assertEquals(1, log.append("a", Codec.utf8()).get());
         assertArrayEquals(new byte[]{'a'}, log.commands.get(0));
