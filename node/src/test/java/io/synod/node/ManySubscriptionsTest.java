@@ -33,6 +33,7 @@ import io.synod.LogOptions;
 import io.synod.OrderedLog;
 import io.synod.Start;
 import io.synod.Subscription;
+import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.support.Causes;
 import io.synod.transport.aeron.MemberAddresses;
@@ -278,10 +279,11 @@ final class ManySubscriptionsTest
         }
         final CompletableFuture<Void> pending = append(client, 3, 3);
 
-        assertTimeout(Duration.ofSeconds(10), () ->
+        // Five of these seconds are the wait for the command.
+        assertTimeout(Duration.ofSeconds(15), () ->
         {
             named.subList(0, count).forEach(Subscription::close);
-            client.close();
+            assertThrows(SynodException.class, client::close);
         });
         assertNotNull(Bus.failureOf(pending));
     }

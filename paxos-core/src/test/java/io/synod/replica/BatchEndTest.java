@@ -41,9 +41,11 @@ final class BatchEndTest
         "inbox", "memberId", "role", "leaderBallot", "decidedThrough",
         "decidedSequence", "sessions", "positions", "snapshots", "reads", "unneededThrough", "ignored", "view",
         "timeNs", "isJournalFull", "roleCause", "onTraffic", "applicationReady", "enableStandingHeartbeats", "restNs",
-        "campaignSoon", "treatDemotionsAsRemovals", "timeSettled", "useGraceOf", "awaitedPeers", "pollGap");
+        "campaignSoon", "treatDemotionsAsRemovals", "timeSettled", "useGraceOf", "awaitedPeers", "pollGap",
+        "substituteFor");
 
-    private static final Set<String> OFFERS = Set.of("offer", "offerAll", "offerRun", "offerTagged", "offerTaggedRun");
+    private static final Set<String> OFFERS =
+        Set.of("offer", "offerAll", "offerRun", "offerTagged", "offerTaggedRun", "refuse");
 
     private final DirectCluster cluster = new DirectCluster(IntStream.range(0, 3)
         .mapToObj(i -> ReplicaConfig.defaults(i, Membership.ofVoters(3)))

@@ -41,6 +41,7 @@ import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.node.ClusterAdmin;
 import io.synod.node.SynodClient;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -166,12 +167,15 @@ class SubjectsTest
             assertTrue(listener.awaitHandled(last, PATIENCE));
         }
         assertEquals(List.of("only"), read.stream().map(Message::value).toList());
-        publish(log, "busy", "later");
-        try (Subscription resumed = log.subscribe("quiet-" + kind, Start.beginning(), TEXT.handler(read::add)))
+        try (ClusterAdmin admin = "named".equals(kind) ? client.admin(kind) : client.admin())
         {
-            resumed.poll(1, PATIENCE);
+            assertEquals(List.of(last + 1), admin.subscriptions(PATIENCE).orElseThrow().stream()
+                .filter(saved -> saved.name().equals("quiet-" + kind)).map(saved -> saved.nextSequence()).toList());
         }
-        assertEquals(last + 1, read.get(1).sequence());
+        try (Subscription all = log.subscribe(Start.sequence(publish(log, "busy", "later")), TEXT.handler(read::add)))
+        {
+            all.poll(1, PATIENCE);
+        }
         // The command before this position does not match the filter.
         publish(log, "quiet", "again");
         assertEquals(List.of("quiet=again"), read(log.filter("quiet"), Start.position(read.get(1).position(log))));

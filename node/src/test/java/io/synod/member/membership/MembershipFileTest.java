@@ -35,7 +35,7 @@ final class MembershipFileTest
     {
         final MembershipFile file = new MembershipFile(directory);
         assertNull(file.tryWrite(members(2)));
-        final Path obstacle = Files.createDirectory(directory.resolve("membership.tmp"));
+        final Path obstacle = Files.createDirectories(directory.resolve("membership.tmp/not-empty"));
 
         assertNotNull(file.tryWrite(members(3)));
         assertThrows(StorageFault.class, () -> file.write(members(3)), "a first start cannot do without it");
