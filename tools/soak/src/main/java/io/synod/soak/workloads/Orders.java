@@ -143,8 +143,8 @@ public final class Orders implements Workload
         final Topic topic = open(client, name);
         final long[] ends = IntStream.range(0, topic.partitions())
             .mapToLong(partition -> MainLog.endOf(topic.partitionLog(partition))).toArray();
-        try (TopicConsumer all =
-            topic.consumer(ConsumerOptions.noGroup().withStart(Start.oldest()), Codec.utf8(), handler))
+        final Start oldest = Application.isAtLeast("2.0.0") ? Start.oldest() : Start.beginning();
+        try (TopicConsumer all = topic.consumer(ConsumerOptions.noGroup().withStart(oldest), Codec.utf8(), handler))
         {
             Application.pollUntil(() -> ends.length == all.assignments().stream()
                 .filter(each -> each.partition() < ends.length && each.nextSequence() >= ends[each.partition()])

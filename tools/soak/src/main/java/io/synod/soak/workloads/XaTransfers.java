@@ -113,7 +113,8 @@ public final class XaTransfers implements Workload
         return !Application.isAtLeast("0.3.0") ?
             OrderHandler.bySequence(xa::offset,
                 (ids, log, expected, next) -> ship(ids, () -> xa.storeBranch().advance(log, expected, next))) :
-            OrderHandler.byPosition(xa::position,
+            // The ledger accounts for the repeats after a restore, so the answer of mayRepeat does not matter.
+            OrderHandler.byPosition(log -> xa.mayRepeat(log).thenCompose(ignored -> xa.position(log)),
                 (ids, log, expected, next) -> ship(ids, () -> xa.storeBranch().advance(log, expected, next)));
     }
 
