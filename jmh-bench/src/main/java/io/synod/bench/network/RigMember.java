@@ -40,9 +40,16 @@ public final class RigMember
     public static void main(final String[] args) throws Exception
     {
         final int id = Integer.parseInt(args[0]);
-        // The rig's network is private, and its data is temporary.
-        final NodeBuilder builder =
-            SynodNode.builder(id, args[1], Path.of(args[2])).open().option("volatileStorage", "true");
+        final NodeBuilder builder = SynodNode.builder(id, args[1], Path.of(args[2]));
+        try
+        {
+            // The rig's network is private, and its data is temporary.
+            builder.open().option("volatileStorage", "true");
+        }
+        catch (final NoSuchMethodError ignored)
+        {
+            // With --build, this may run on a release before 2.0.0, which needs neither option.
+        }
         final Ballast state = new Ballast(Integer.parseInt(args[3]));
         if (state.megabytes > 0)
         {

@@ -75,6 +75,12 @@ public class SynodContender implements Contender
         return Member.of(() -> node.leaderMemberId() == memberId, () -> CloseHelper.closeAll(gateway, node));
     }
 
+    /** Whether gateways can be declared open. With {@code --older}, this may run on a release before 2.0.0. */
+    public static boolean hasOpenGateways()
+    {
+        return NodeSetup.optionNames().contains("open");
+    }
+
     /** Starts a node with the options of a setup. The state machine may be null. */
     @SuppressWarnings("deprecation") // With --older, this runs on 0.2.0, which has no builder for a NodeSetup.
     public static SynodNode launch(

@@ -44,8 +44,10 @@ public final class GatewayContender extends EtcdContender
     {
         final SynodNode node = SynodContender.launch(setup, memberId, new StoreMachine());
         final InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), setup.port(memberId));
+        final GatewayConfig config = GatewayConfig.listen(address);
         // The load does not log in, even if the members have credentials.
-        final EtcdGateway gateway = EtcdGateway.start(GatewayConfig.listen(address).withOpen(true), node);
+        final EtcdGateway gateway =
+            EtcdGateway.start(SynodContender.hasOpenGateways() ? config.withOpen(true) : config, node);
         return SynodContender.asMember(node, memberId, gateway);
     }
 }

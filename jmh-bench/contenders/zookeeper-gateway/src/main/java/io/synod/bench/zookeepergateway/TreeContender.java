@@ -73,8 +73,10 @@ public final class TreeContender extends ZooKeeperContender
         properties.keySet().removeIf(name -> name.toString().startsWith("bench."));
         final TreeMachine tree = new TreeMachine();
         final SynodNode node = SynodNode.launch(NodeSetup.load(properties), ZooKeeperGateway.host(tree));
-        final ZooKeeperGateway gateway = ZooKeeperGateway.start(GatewayConfig.listen(
-            new InetSocketAddress(InetAddress.getLoopbackAddress(), setup.port(memberId))).withOpen(true), node, tree);
+        final GatewayConfig config =
+            GatewayConfig.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), setup.port(memberId)));
+        final ZooKeeperGateway gateway =
+            ZooKeeperGateway.start(SynodContender.hasOpenGateways() ? config.withOpen(true) : config, node, tree);
         return SynodContender.asMember(node, memberId, gateway);
     }
 }
