@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.cli;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -17,6 +18,7 @@ import picocli.CommandLine.Spec;
 import io.synod.node.Options;
 import io.synod.options.OptionValues;
 import io.synod.protocol.ConfigException;
+import io.synod.transport.keys.KeyFile;
 
 /** Reads options from a file and from the command line, which overrides the file. */
 public class OptionSettings
@@ -57,7 +59,24 @@ public class OptionSettings
      */
     public Properties ofMember(final Map<String, String> commandLine)
     {
-        return overridden(file == null ? new Properties() : Options.read(file), commandLine);
+        final Properties properties = file == null ? new Properties() : Options.read(file);
+        if (properties.containsKey(GatewayOptions.ETCD_ROOT_PASSWORD.name()))
+        {
+            checkPrivate(GatewayOptions.ETCD_ROOT_PASSWORD.name());
+        }
+        return overridden(properties, commandLine);
+    }
+
+    private void checkPrivate(final String option)
+    {
+        try
+        {
+            KeyFile.checkPrivate(file, "the options file " + file + " has " + option + ", and");
+        }
+        catch (final IOException ex)
+        {
+            throw new ConfigException("the permissions of the options file " + file + " cannot be read: " + ex);
+        }
     }
 
     /**

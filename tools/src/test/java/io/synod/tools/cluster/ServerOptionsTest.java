@@ -4,6 +4,7 @@ package io.synod.tools.cluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -90,6 +91,19 @@ final class ServerOptionsTest
         assertEquals("[::1]:9092", options.gateways().textOf(GatewayOptions.KAFKA_ADVERTISE));
         assertEquals(1600 << 10,
             read("kafka.listen=127.0.0.1:0 " + ETCD).member().config().limits().maxCommandLength());
+    }
+
+    @Test
+    void theRootPasswordNeedsAPrivateFile() throws IOException
+    {
+        final String words = ETCD + " etcd.rootPassword=sesame";
+        final Path file = Files.createFile(directory.resolve("options"));
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+        final String message = assertThrows(ConfigException.class, () -> read(words)).getMessage();
+        assertTrue(message.contains("etcd.rootPassword") && message.endsWith("chmod 600 " + file), message);
+
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        assertEquals("sesame", read(words).gateways().get(GatewayOptions.ETCD_ROOT_PASSWORD));
     }
 
     @Test
