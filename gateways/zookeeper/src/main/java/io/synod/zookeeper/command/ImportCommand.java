@@ -140,7 +140,7 @@ final class ImportCommand extends ToolCommand implements Callable<Integer>
             .filter(scheme -> !SCHEMES.contains(scheme)).forEach(scheme ->
                 unsupported.putIfAbsent(scheme, node.path())));
         unsupported.forEach((scheme, path) -> print("some ACLs, such as the one of " + path + ", use the unsupported " +
-            "scheme " + scheme + ": change them as the superuser (--super-digest)"));
+            "scheme " + scheme + ": change them as the superuser (zookeeper.superDigest)"));
         out().flush();
     }
 
