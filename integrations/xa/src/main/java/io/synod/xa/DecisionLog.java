@@ -222,8 +222,10 @@ final class DecisionLog
     {
         if (!ids.isEmpty() && !isClosed)
         {
+            // Without the callback, a failure would also fail this thread's next command, and the client's close.
             final CompletableFuture<Void> unused = store.commitWithoutResult(
-                Txn.of(ids.stream().map(id -> Op.delete(keys.branch(id))).toArray(Op[]::new)));
+                Txn.of(ids.stream().map(id -> Op.delete(keys.branch(id))).toArray(Op[]::new)))
+                .exceptionally(failure -> null);
         }
     }
 
