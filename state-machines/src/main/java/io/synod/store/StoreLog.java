@@ -129,7 +129,7 @@ final class StoreLog
      */
     private <T> CompletableFuture<T> explain(final Throwable thrown)
     {
-        if (!(Causes.unwrap(thrown) instanceof UnknownOutcomeException))
+        if (!(Causes.unwrap(thrown) instanceof UnknownOutcomeException) || Causes.hasReason(thrown, Reason.AFTER_GAP))
         {
             return CompletableFuture.failedFuture(thrown);
         }

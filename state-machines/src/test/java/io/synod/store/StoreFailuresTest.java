@@ -53,6 +53,28 @@ final class StoreFailuresTest
     }
 
     @Test
+    void changesFailAfterAFailureUntilTheCallerHasSeenOne()
+    {
+        try (LocalCluster cluster = LocalCluster.builder(1).stateMachine(StoreMachine::new).start();
+            Store store = Store.on(cluster.node(0)))
+        {
+            CompletableFuture<?> last = cluster.node(0).appendAsync(new byte[32 << 20]);
+            for (int i = 0; i < 3; i++)
+            {
+                while (!last.isDone())
+                {
+                    Thread.yield();
+                }
+                last = store.put(KEY, KEY);
+            }
+
+            assertEquals(Reason.AFTER_GAP, failureOf(last).reason());
+            assertTrue(store.get(KEY).join().isEmpty());
+            store.put(KEY, KEY).join();
+        }
+    }
+
+    @Test
     void aTimeoutHasAReason()
     {
         try (SynodClient client = SynodClient.builder("0=127.0.0.1:" + LoopbackPorts.find(1)[0]).connect();

@@ -30,6 +30,7 @@ import io.synod.client.aeron.WaitCause;
 import io.synod.failure.Reason;
 import io.synod.protocol.CommandList;
 import io.synod.protocol.Rejection;
+import io.synod.support.Causes;
 import io.synod.support.QueueMemory;
 
 /**
@@ -246,16 +247,19 @@ public final class RequestQueue implements AckHandler, AnswerHandler
             queueCallbacks(request, answerLength);
             return;
         }
-        rest.whenComplete((value, failure) ->
+        // Wrapping an exception, as whenComplete does too, reads its message. That would count as seeing a Gap.
+        rest.handle((value, failure) ->
         {
-            // Wrap a failure in the way that CompletableFuture wraps the failure of an upstream stage.
-            request.future.settle(value, failure == null || failure instanceof CompletionException ?
-                failure : new CompletionException(failure));
+            // Wrap any other failure in the way that CompletableFuture wraps the failure of an upstream stage.
+            final boolean isKept = failure == null || failure instanceof CompletionException ||
+                Causes.hasReason(failure, Reason.AFTER_GAP);
+            request.future.settle(value, isKept ? failure : new CompletionException(failure));
             queueCallbacks(request, answerLength);
             if (!context.isPolling())
             {
                 callbacks.wake();
             }
+            return null;
         });
     }
 
