@@ -79,7 +79,7 @@ public interface CommandTracker
     /** Records the next command of this thread. The caller must settle it. */
     <T> Held<T> hold();
 
-    /** A cheap check: false if no thread has a failure that it has not seen. */
+    /** A cheap check: false if this thread has no failure that it has not seen. */
     boolean mayHaveGap();
 
     /** Returns the future of a command that fails before it reaches the log. */

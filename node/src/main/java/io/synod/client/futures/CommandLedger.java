@@ -50,6 +50,22 @@ final class CommandLedger
     /** Called by the thread that hands the command over. */
     void onAdded(final Request<?> request)
     {
+        number(request);
+        if (request.series != null)
+        {
+            pending.add(request.future);
+        }
+    }
+
+    /** For a command that fails as it is handed over. It is not listed, because removing it would search the list. */
+    void onRefused(final Request<?> request, final RuntimeException failure)
+    {
+        number(request);
+        onFailure(request, failure);
+    }
+
+    private void number(final Request<?> request)
+    {
         if (!request.isApplicationsCommand())
         {
             return;
@@ -58,7 +74,13 @@ final class CommandLedger
         request.ordinal = ++request.series.count;
         final Gap gap = request.series.gap;
         request.seenGap = gap != null && gap.isSeen() ? gap : null;
-        pending.add(request.future);
+    }
+
+    /** Whether this thread's next command would pass a gap. */
+    boolean hasUnseenGap()
+    {
+        final Gap gap = series.get().get().gap;
+        return gap != null && !gap.isSeen();
     }
 
     /** Returns the gap that the application had not seen when it handed this command over; null if there is none. */

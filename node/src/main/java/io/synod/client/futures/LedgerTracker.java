@@ -86,6 +86,6 @@ final class LedgerTracker implements CommandTracker
     @Override
     public boolean mayHaveGap()
     {
-        return !context.unseenGaps.isEmpty();
+        return ledger.hasUnseenGap();
     }
 }

@@ -117,9 +117,7 @@ public final class RequestQueue implements AckHandler, AnswerHandler
 
     private <T> CompletableFuture<T> refuse(final Request<T> request, final RuntimeException reason)
     {
-        ledger.onAdded(request);
-        ledger.onFailure(request, reason);
-        ledger.onOutcome(request);
+        ledger.onRefused(request, reason);
         request.future.refuse(reason);
         return request.future;
     }

@@ -16,8 +16,10 @@ import io.synod.failure.Reason;
 import io.synod.support.Causes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @Timeout(value = 1, threadMode = Timeout.ThreadMode.SEPARATE_THREAD, unit = TimeUnit.MINUTES)
 final class LogFuturesTest
@@ -45,6 +47,21 @@ final class LogFuturesTest
             connection.completeExceptionally(new SynodException(Reason.CLOSED, "the client is closed"));
 
             assertEquals(Reason.CLOSED, Causes.reasonOf(assertThrows(ExecutionException.class, waiting::get)));
+        }
+    }
+
+    @Test
+    void aGapDoesNotSlowTheSendsOfOtherThreads()
+    {
+        try (LogFutures futures = new LogFutures(this::connect, YieldingIdleStrategy::new, () -> {}))
+        {
+            final CompletableFuture<?> failed = futures.tracker().refuse(new IllegalArgumentException("no encoding"));
+
+            assertTrue(futures.tracker().mayHaveGap());
+            assertFalse(CompletableFuture.supplyAsync(futures.tracker()::mayHaveGap, task -> new Thread(task).start())
+                .join());
+            assertThrows(ExecutionException.class, failed::get);
+            assertFalse(futures.tracker().mayHaveGap());
         }
     }
 
