@@ -73,7 +73,7 @@ public interface ReplicatedStateMachine
 
     /**
      * Returns the limit that keeps the state within the members' heaps. Without one, members stop when the state
-     * outgrows the heap.
+     * outgrows the heap. It also checks the rights of clients, so a wrapper must return its state machine's limit.
      *
      * @return the same object on every call; null, the default, for no limit.
      */
@@ -389,5 +389,18 @@ public interface ReplicatedStateMachine
 
         /** Cancels a timer. Does nothing if there is no timer with this id. */
         void cancel(long timerId);
+
+        /**
+         * Tells the member, during {@link #onStart}, that a wrapper hides a limit which checks the rights of clients.
+         * Only the timers reach a wrapped state machine.
+         *
+         * @hidden
+         */
+        @SuppressWarnings("InvalidBlockTag")
+        @Internal
+        default void onLimitHidden()
+        {
+            // Only a member has clients with rights.
+        }
     }
 }

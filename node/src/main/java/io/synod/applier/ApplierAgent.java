@@ -110,6 +110,12 @@ public final class ApplierAgent implements Agent
         mailbox.shortWork(this::applyShort);
     }
 
+    /** See {@link ReplicatedStateMachine.Timers#onLimitHidden}. */
+    public boolean isLimitHidden()
+    {
+        return applier.isLimitHidden();
+    }
+
     private ControlledMessageHandler.Action onMessage(
         final int type, final MutableDirectBuffer buffer, final int index, final int length)
     {

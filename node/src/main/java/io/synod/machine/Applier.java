@@ -507,6 +507,12 @@ public final class Applier
         return guardedTimers.setAtStart();
     }
 
+    /** See {@link ReplicatedStateMachine.Timers#onLimitHidden}. */
+    public boolean isLimitHidden()
+    {
+        return guardedTimers.isLimitHidden();
+    }
+
     /** Returns, once, the timers that the machine has scheduled in {@code restore}, but that its snapshot lacked. */
     public long[] takeTimersLostInRestore()
     {

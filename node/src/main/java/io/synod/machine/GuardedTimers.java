@@ -21,6 +21,7 @@ final class GuardedTimers implements ReplicatedStateMachine.Timers
     private final LongPredicate isAllowedAtStart;
     private final LongHashSet setAtStart = new LongHashSet();
     private final LongHashSet setInRestore = new LongHashSet();
+    private boolean isLimitHidden;
 
     /** {@code isAllowedAtStart} tests the id of a timer that {@code onStart} schedules. */
     GuardedTimers(final ReplicatedTimers timers, final MachineCalls calls, final LongPredicate isAllowedAtStart)
@@ -59,6 +60,17 @@ final class GuardedTimers implements ReplicatedStateMachine.Timers
             setInRestore.remove(timerId);
         }
         timers.cancel(timerId);
+    }
+
+    @Override
+    public void onLimitHidden()
+    {
+        isLimitHidden = true;
+    }
+
+    boolean isLimitHidden()
+    {
+        return isLimitHidden;
     }
 
     private MachineMethod checkCaller()

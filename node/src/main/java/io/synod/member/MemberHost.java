@@ -251,12 +251,17 @@ public final class MemberHost
     public Agent newApplier(final EntryReader reader, final DivergenceReports divergences)
     {
         final MemberMetrics metrics = member.metrics;
-        final Agent applier = new ApplierAgent(reader, application.machine(), mailbox,
+        final ApplierAgent applier = new ApplierAgent(reader, application.machine(), mailbox,
             member.probe.applicable(member::decidedThrough),
             this::onApplied, divergences, config.memberId(),
             config.desk().maxInFlight(), SkipList.read(config.directory()),
             new ResultsFile(config.directory()), member.snapshots.store,
             config.environment());
+        if (applier.isLimitHidden() && config.transport().hasCredentials())
+        {
+            throw new ConfigException("the state machine wraps a store, a tree or a service, but hides its check of " +
+                "the clients' rights: override limit() in the wrapper, and return the wrapped machine's limit()");
+        }
         mailbox.activateAutomatically(config.activation() == Activation.AUTOMATIC);
         mailbox.versions().forEach(this::checkFits);
         metrics.versions(mailbox.versions(), config.activation() == Activation.AUTOMATIC);

@@ -60,6 +60,7 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     private final WholeState whole;
     private final CodeWatch codeWatch;
     private boolean isStarted;
+    private boolean isLimitTaken;
     private long activatedNs;
 
     private Service(final Class<?> service, final Function<ServiceContext, ? extends S> factory)
@@ -315,6 +316,10 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
             throw new SynodException(Reason.MISUSE, "this service has been started before: call Service.of again");
         }
         isStarted = true;
+        if (!isLimitTaken)
+        {
+            timers.onLimitHidden();
+        }
         context.timers.start(timers);
         context.presences.start(timers);
         state.start();
@@ -535,6 +540,11 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     @Override
     public StateLimit limit()
     {
+        // The replica thread may call this for each command, and must then only read.
+        if (!isLimitTaken)
+        {
+            isLimitTaken = true;
+        }
         return rights;
     }
 

@@ -68,6 +68,12 @@ final class MachineTimers implements ReplicatedStateMachine.Timers
         }
     }
 
+    @Override
+    public void onLimitHidden()
+    {
+        timers.onLimitHidden();
+    }
+
     /** Whether a timer of the log was set by this machine. */
     boolean has(final long logTimerId)
     {

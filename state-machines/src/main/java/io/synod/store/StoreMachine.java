@@ -38,6 +38,7 @@ public final class StoreMachine implements ReplicatedStateMachine
     private final FieldWriter answer = new FieldWriter(Reply.MAX_LENGTH);
     private final StoreLimit limit;
     private Timers timers;
+    private boolean isLimitTaken;
 
     /** Creates an empty store, which takes as much of the heap as the member can spare. */
     public StoreMachine()
@@ -82,6 +83,10 @@ public final class StoreMachine implements ReplicatedStateMachine
     public void onStart(final Timers newTimers)
     {
         timers = newTimers;
+        if (!isLimitTaken)
+        {
+            timers.onLimitHidden();
+        }
     }
 
     @Override
@@ -125,6 +130,11 @@ public final class StoreMachine implements ReplicatedStateMachine
     @Override
     public StateLimit limit()
     {
+        // The replica thread may call this for each command, and must then only read.
+        if (!isLimitTaken)
+        {
+            isLimitTaken = true;
+        }
         return limit;
     }
 

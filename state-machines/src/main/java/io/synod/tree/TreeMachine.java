@@ -53,6 +53,7 @@ public final class TreeMachine implements ReplicatedStateMachine
     private final CopyAnswers copies;
     private final UnsafeBuffer answer = new UnsafeBuffer(new byte[2 * Long.BYTES + 2 * Integer.BYTES]);
     private Timers timers;
+    private boolean isLimitTaken;
     private long step;
     /** The error code of the current command, for its response. */
     private int error;
@@ -110,11 +111,20 @@ public final class TreeMachine implements ReplicatedStateMachine
     public void onStart(final Timers newTimers)
     {
         timers = newTimers;
+        if (!isLimitTaken)
+        {
+            timers.onLimitHidden();
+        }
     }
 
     @Override
     public StateLimit limit()
     {
+        // The replica thread may call this for each command, and must then only read.
+        if (!isLimitTaken)
+        {
+            isLimitTaken = true;
+        }
         return limit;
     }
 
