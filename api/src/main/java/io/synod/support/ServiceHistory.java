@@ -10,8 +10,11 @@ public interface ServiceHistory
     /** Identifies this code, without line breaks. It is constant. */
     String code();
 
-    /** The {@link #code} that has activated the active version; null if that is not recorded. */
+    /** The {@link #code} that has activated the active version, or was accepted since; null if that is not recorded. */
     String activatedCode();
+
+    /** The member lets this code run the active version, so later snapshots must name it. */
+    void onAccepted();
 
     /** Whether other code with the same version may behave differently. */
     boolean differsFrom(String code);

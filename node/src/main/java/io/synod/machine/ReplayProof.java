@@ -168,6 +168,7 @@ public final class ReplayProof
                 "results and state. After a crash, start the previous build once, and stop it cleanly");
         }
         part.acceptedVersion = part.versions.active();
+        part.history.onAccepted();
     }
 
     private void compare(final Part part, final boolean needsState)

@@ -72,6 +72,15 @@ final class CodeWatch implements ServiceHistory
     }
 
     @Override
+    public void onAccepted()
+    {
+        if (context.version == code.version && context.activatedCode != null)
+        {
+            context.activatedCode = code();
+        }
+    }
+
+    @Override
     public boolean differsFrom(final String other)
     {
         return hasSameOldest(other) && !other.equals(code());

@@ -119,13 +119,26 @@ class ReplayProofTest
     /** Stops the member, and deletes its snapshots, so that it must replay its log. */
     private static void stopWithoutSnapshots(final LocalCluster cluster) throws IOException
     {
+        stopWithOnly(cluster, List.of());
+    }
+
+    private static void stopWithOnly(final LocalCluster cluster, final List<Path> kept) throws IOException
+    {
         cluster.stop(0);
-        try (Stream<Path> files = Files.list(cluster.directory(0).resolve("snapshots")))
+        for (final Path file : snapshotsOf(cluster))
         {
-            for (final Path file : files.filter(each -> each.toString().endsWith(".snapshot")).toList())
+            if (!kept.contains(file))
             {
                 Files.delete(file);
             }
+        }
+    }
+
+    private static List<Path> snapshotsOf(final LocalCluster cluster) throws IOException
+    {
+        try (Stream<Path> files = Files.list(cluster.directory(0).resolve("snapshots")))
+        {
+            return files.filter(each -> each.toString().endsWith(".snapshot")).toList();
         }
     }
 
@@ -222,6 +235,26 @@ class ReplayProofTest
             Files.delete(cluster.directory(0).resolve("results"));
             refusalOf(cluster.restart(0, () -> of(Dear::new)), "cannot prove");
             assertEquals(990, bankOf(cluster.restart(0, () -> of(Cheap::new))).balance());
+        }
+    }
+
+    /** A backup has a snapshot and the commands after it, but not the file of results. */
+    @Test
+    void aSnapshotNamesTheEditedCodeThatHasTakenIt() throws Exception
+    {
+        try (LocalCluster cluster = LocalCluster.builder(1).stateMachine(() -> of(Cheap::new))
+            .option("timing.handOverTimeout", "30s").start())
+        {
+            bankOf(cluster.node(0)).withdraw(9);
+            bankOf(cluster.restart(0, () -> of(Dear::new))).withdraw(5);
+            cluster.stop(0);
+            final List<Path> earlier = snapshotsOf(cluster);
+            bankOf(cluster.restart(0, () -> of(Dear::new))).withdraw(5);
+            stopWithOnly(cluster, earlier);
+            Files.delete(cluster.directory(0).resolve("results"));
+
+            refusalOf(cluster.restart(0, () -> of(Cheap::new)), "cannot prove");
+            assertEquals(970, bankOf(cluster.restart(0, () -> of(Dear::new))).balance());
         }
     }
 
