@@ -113,7 +113,7 @@ final class NatTest
         final String members = TestCluster.membersOn(natPort);
         builder = SynodNode.builder(0, members, directory.resolve("member")).listen(listenHost + ":" + ports[1])
             .durability(Durability.WRITTEN).option("segmentLength", "4m").option("transport.driverMode", mode.name())
-            .option("keys", hasKeys ? ofMember.toString() : "");
+            .option("keys", hasKeys ? ofMember.toString() : "").option("open", Boolean.toString(!hasKeys));
         node = builder.stateMachine(new Echo()).start();
         final ClientConfig config = ClientConfig.defaults(members);
         return config.withTransport(
