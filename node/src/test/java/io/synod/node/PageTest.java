@@ -112,14 +112,14 @@ final class PageTest
         {
             PageNamesTest.leaveSubscriptionBehind(node, subscription);
             openPageOf(node);
-            browser.await("ordersyyy", Release.NAME, "(hidden)\\t2\\t2\\t", "need a token", "30 s ago");
-            assertFalse(browser.shows("billing") || browser.shows("0123456789"));
+            browser.await("ordersyyy", "Needs a token");
+            assertFalse(browser.shows(Release.NAME) || browser.shows("billing") || browser.shows("0123456789"));
             browser.takePicture(PICTURES.resolve("hidden-phone.png"), 360, 1600, "light");
 
             browser.submit("wrong \u20ac");
             browser.await("This token is invalid");
             browser.submit(PageToken.create(KeyFile.read(keys), Instant.now().plusSeconds(600)));
-            browser.await(name, subscription);
+            browser.await(name, subscription + "\\t2\\t2\\t", Release.NAME);
             browser.takePicture(PICTURES.resolve("long-names-phone.png"), 360, 1600, "light");
             takePicture("long-names");
         }
