@@ -3,7 +3,6 @@ package io.synod.applier;
 
 import java.io.IOException;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 import org.agrona.MutableDirectBuffer;
@@ -51,7 +50,7 @@ public final class ApplierAgent implements Agent
     private final NanoClock clock;
     private final MachineSnapshots snapshots;
     private final LongSupplier decidedThrough;
-    private final LongConsumer onApplied;
+    private final ApplierProgress progress;
     private final int memberId;
     private final AnswerCache answers;
     private final ControlledMessageHandler onMessage = this::onMessage;
@@ -66,14 +65,13 @@ public final class ApplierAgent implements Agent
     /**
      * @param mailbox        shared with the replica thread.
      * @param decidedThrough the last slot that this thread may read.
-     * @param onApplied      gets the last applied sequence.
      */
     public ApplierAgent(
         final EntryReader reader,
         final ReplicatedStateMachine machine,
         final ApplierMailbox mailbox,
         final LongSupplier decidedThrough,
-        final LongConsumer onApplied,
+        final ApplierProgress progress,
         final DivergenceReports divergences,
         final int memberId,
         final int answersPerSession,
@@ -89,7 +87,7 @@ public final class ApplierAgent implements Agent
         this.clock = clock;
         this.memberId = memberId;
         this.decidedThrough = decidedThrough;
-        this.onApplied = onApplied;
+        this.progress = progress;
         history = mailbox.isSmall() ? DigestHistory.small() : new DigestHistory();
         calls = mailbox.health().calls();
         badSteps = new BadSteps(skips, calls, mailbox.snapshots()::appliedThrough);
@@ -149,7 +147,8 @@ public final class ApplierAgent implements Agent
             calls.exit();
             snapshots.restoreNewest();
             proveReplay();
-            onApplied.accept(history.lastSequence());
+            progress.onApplied(history.lastSequence());
+            progress.writeIfDue();
             isReady = true;
         }
         finally
@@ -225,6 +224,7 @@ public final class ApplierAgent implements Agent
         snapshots.end();
         final boolean isChanged = onApplied(before, decided);
         outbox.wakeReplica();
+        progress.writeIfDue();
         final int received = mailbox.inbox().read(onMessage);
         final long nowNs = clock.nanoTime();
         final int compared = comparison.work(nowNs, decided, !mailbox.snapshots().isBlocked());
@@ -290,7 +290,7 @@ public final class ApplierAgent implements Agent
         final boolean isChanged = history.lastSequence() != before;
         if (isChanged)
         {
-            onApplied.accept(history.lastSequence());
+            progress.onApplied(history.lastSequence());
         }
         mailbox.limit().onApplied();
         outbox.awaitTime(applier.awaitedTimeNs(decided));
@@ -324,7 +324,7 @@ public final class ApplierAgent implements Agent
             outbox.wakeReplica();
             isReady = true;
             // A named log's applier sleeps until it is woken, but has to sample the state once the log is idle again.
-            return applier.appliedThrough() >= decided && !queries.areWaiting() &&
+            return applier.appliedThrough() >= decided && !queries.areWaiting() && !progress.isWriteDue() &&
                 !(mailbox.isSmall() && comparison.isIdle() && MemberSet.size(mailbox.health().members) > 1);
         }
         finally
@@ -339,10 +339,11 @@ public final class ApplierAgent implements Agent
         turn.lock();
         try
         {
+            // The interrupt that stops this thread would fail the writes.
+            Thread.interrupted();
+            progress.writeIfDue();
             if (isReady && !mailbox.snapshots().isBlocked())
             {
-                // The interrupt that stops this thread would fail the write.
-                Thread.interrupted();
                 proof.onClose();
             }
             mailbox.limit().onClose();

@@ -23,7 +23,7 @@ import io.synod.support.NamedPart;
 /**
  * The file that lists the state machines that have state in a log, one per line, so that code without one of them does
  * not start. The log alone cannot show that: a command for an unknown name may be a client's mistake. Only the thread
- * that uses the state machine calls {@link #onApplied}.
+ * that uses the state machine calls its methods.
  */
 final class MachinesFile
 {
@@ -119,7 +119,7 @@ final class MachinesFile
         }
     }
 
-    /** Lists the state machines that have got their first state. It does no I/O and allocates nothing otherwise. */
+    /** Lists the state machines that have got their first state. It does no I/O, and allocates nothing otherwise. */
     void onApplied(final long lastSequence)
     {
         if (isUnnamedUnlisted && lastSequence > 0)
@@ -134,14 +134,15 @@ final class MachinesFile
                 isWritten &= !listed.add(unlisted.remove(i).name());
             }
         }
-        if (!isWritten && (!hasFailed || config.environment().nanoTime() - failedNs >= RETRY_NS))
-        {
-            write();
-        }
+    }
+
+    boolean isWriteDue()
+    {
+        return !isWritten && (!hasFailed || config.environment().nanoTime() - failedNs >= RETRY_NS);
     }
 
     /** A full disk must not stop the member, which may have to apply commands before it can truncate its log. */
-    private void write()
+    void write()
     {
         try
         {

@@ -10,6 +10,7 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.StateLimit;
 import io.synod.applier.ApplierAgent;
 import io.synod.applier.ApplierMailbox;
+import io.synod.applier.ApplierProgress;
 import io.synod.applier.DivergenceReports;
 import io.synod.applier.HeapBudget;
 import io.synod.backup.Disks;
@@ -253,7 +254,7 @@ public final class MemberHost
         final MemberMetrics metrics = member.metrics;
         final ApplierAgent applier = new ApplierAgent(reader, application.machine(), mailbox,
             member.probe.applicable(member::decidedThrough),
-            this::onApplied, divergences, config.memberId(),
+            new Progress(), divergences, config.memberId(),
             config.desk().maxInFlight(), SkipList.read(config.directory()),
             new ResultsFile(config.directory()), member.snapshots.store,
             config.environment());
@@ -268,10 +269,29 @@ public final class MemberHost
         return applier;
     }
 
-    private void onApplied(final long sequence)
+    private final class Progress implements ApplierProgress
     {
-        machines.onApplied(sequence);
-        member.metrics.set(Metric.APPLIED_SEQUENCE, sequence);
+        @Override
+        public void onApplied(final long sequence)
+        {
+            machines.onApplied(sequence);
+            member.metrics.set(Metric.APPLIED_SEQUENCE, sequence);
+        }
+
+        @Override
+        public boolean isWriteDue()
+        {
+            return machines.isWriteDue();
+        }
+
+        @Override
+        public void writeIfDue()
+        {
+            if (isWriteDue())
+            {
+                machines.write();
+            }
+        }
     }
 
     private void checkFits(final VersionedPart part)

@@ -54,7 +54,32 @@ final class ApplierAgentTest
     private final CountDownLatch asked = new CountDownLatch(1);
     private final CountDownLatch mayAnswer = new CountDownLatch(1);
     private final Machine machine = new Machine();
+    private final Progress progress = new Progress();
     private ApplierAgent agent;
+
+    private final class Progress implements ApplierProgress
+    {
+        private boolean wantsWrites;
+        private long written;
+
+        @Override
+        public void onApplied(final long sequence)
+        {
+            applied.set(sequence);
+        }
+
+        @Override
+        public boolean isWriteDue()
+        {
+            return wantsWrites && written != applied.get();
+        }
+
+        @Override
+        public void writeIfDue()
+        {
+            written = applied.get();
+        }
+    }
 
     private final class Machine implements ReplicatedStateMachine
     {
@@ -113,7 +138,7 @@ final class ApplierAgentTest
             into.slot(slot).kind(entry.kind()).firstSequence(slot).body(entry.buffer(), entry.offset(), entry.length());
             return true;
         };
-        agent = new ApplierAgent(log, machine, box, decided::get, applied::set, (memberId, sequence, effect) ->
+        agent = new ApplierAgent(log, machine, box, decided::get, progress, (memberId, sequence, effect) ->
             new IllegalStateException(effect), 0, 8, SkipList.read(directory), new ResultsFile(directory),
             SnapshotStore.open(new DiskSnapshotStorage(directory), false), clock);
         assertFalse(box.applyShort(1), "it has not restored its snapshot yet");
@@ -202,6 +227,21 @@ final class ApplierAgentTest
         agent.doWork();
         assertFalse(mailbox.applyShort(1));
         assertEquals(1, machine.commands);
+    }
+
+    @Test
+    void leavesWritesToTheApplier()
+    {
+        progress.wantsWrites = true;
+        assertFalse(mailbox.applyShort(1), "the applier must be woken");
+        assertEquals(1, applied.get());
+        assertEquals(0, progress.written);
+        agent.doWork();
+        assertEquals(1, progress.written);
+
+        assertFalse(mailbox.applyShort(2));
+        agent.onClose();
+        assertEquals(2, progress.written);
     }
 
     @Test
