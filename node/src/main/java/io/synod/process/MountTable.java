@@ -2,10 +2,12 @@
 package io.synod.process;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -74,17 +76,25 @@ public record MountTable(Path mountInfo)
         return mounts.stream().filter(condition).min(Comparator.comparingInt(mount -> mount.point.getNameCount()));
     }
 
-    /** Reads a path in this table or in fstab(5). */
+    /** Reads a path in one of the {@link #linesOf} this table, fstab(5) or a mount unit. */
     static Path pathOf(final String field)
     {
-        return Path.of(field.replace("\\040", " "));
+        final String bytes = field.replace("\\040", " ");
+        final String masked = bytes.replaceAll("[^\\t -~]", "?");
+        if (masked.equals(bytes) || !bytes.startsWith("/"))
+        {
+            return Path.of(masked);
+        }
+        // The JVM's locale may have no characters for these bytes, but a URI passes them on unchanged.
+        final String escaped = HexFormat.of().withPrefix("%").formatHex(bytes.getBytes(StandardCharsets.ISO_8859_1));
+        return Path.of(URI.create("file://" + escaped.replaceAll("(%2f)+", "/")));
     }
 
-    /** Masks the characters that are not ASCII, which may form no valid path in the JVM's locale. */
+    /** Returns a character for each byte, and masks the one that no path can have. */
     static Stream<String> linesOf(final Path file) throws IOException
     {
         return !Files.isReadable(file) ? Stream.empty() : Files.readAllLines(file, StandardCharsets.ISO_8859_1).stream()
-            .map(line -> line.strip().replaceAll("[^\\t -~]", "?"));
+            .map(line -> line.strip().replace('\0', '?'));
     }
 
     /** Resolves the symbolic links in the part of an absolute path that exists. */

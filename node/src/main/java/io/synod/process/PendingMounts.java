@@ -91,7 +91,7 @@ record PendingMounts(Path fstab, Path units, MountTable mounts)
                 for (final Path file : files)
                 {
                     linesOf(file).filter(line -> line.startsWith(WHERE + '/'))
-                        .forEach(line -> points.add(Path.of(line.substring(WHERE.length()))));
+                        .forEach(line -> points.add(MountTable.pathOf(line.substring(WHERE.length()))));
                 }
             }
         }

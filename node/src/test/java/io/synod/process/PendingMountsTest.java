@@ -2,6 +2,7 @@
 package io.synod.process;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -67,6 +68,20 @@ final class PendingMountsTest
 
         assertEquals("8:16 ext4",
             system.mounts().mountOf(data).map(mount -> mount.device() + " " + mount.type()).orElseThrow());
+    }
+
+    @Test
+    void aMountPointNeedNotBeAscii() throws IOException
+    {
+        // Unlike a string, a URI gives the same bytes in every locale.
+        final Path point = Path.of(URI.create(root.toUri() + "donn%C3%A9es%20%C3%A0"));
+        final String field = root + "/données\\040à";
+        Files.writeString(system.fstab(), "/dev/sdb " + field + "/ ext4\n");
+        assertThrows(ConfigException.class, () -> system.check(point.resolve("data"), AUTO_REPLACE));
+
+        mount("2 1 8:16 /é " + field + " rw", "3 1 0:4 é:[1] /run/other rw");
+        assertEquals(point, system.mounts().mountOf(point.resolve("data")).orElseThrow().point());
+        system.check(point.resolve("data"), AUTO_REPLACE);
     }
 
     private void assertRefused(final Path directory)
