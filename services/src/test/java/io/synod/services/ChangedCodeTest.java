@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.opentest4j.ValueWrapper;
 
+import io.synod.services.state.CodeHash;
 import io.synod.support.ServiceHistory;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -113,6 +114,23 @@ class ChangedCodeTest
         final Host<?> cleaned = host.restoredAs(build(changed).withVersion(2).withOldestVersion(2));
         assertFalse(isChanged(cleaned));
         assertTrue(isChanged(cleaned.restoredAs(build(SOURCE).withVersion(2).withOldestVersion(2))));
+    }
+
+    /** A service's hash includes these if it shares Synod's package prefix. The values are those of release 1.1.0. */
+    @Test
+    void theTypesThatAServiceImplementsOrReceivesKeepTheirHashes()
+    {
+        Map.of(ManualState.class, "000000017dd357ca", ServiceContext.class, "00000000454af416",
+            ServiceCallbacks.class, "0000000465461871")
+            .forEach((type, hash) -> assertEquals(hash, CodeHash.of(type), type::toString));
+    }
+
+    @Test
+    void optingOutOfTheTrialRestoreIsNoChange() throws IOException
+    {
+        final Service<?> first = build(SOURCE);
+        assertFalse(isChanged(new Host<>(build(SOURCE.replace("long total;",
+            "long total; public boolean needsTrialRestore() { return false; }"))).activateWithRemarks(first)));
     }
 
     @Test

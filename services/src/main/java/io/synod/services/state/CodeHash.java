@@ -19,6 +19,9 @@ public final class CodeHash
     private static final int LOOKUPSWITCH = 171;
     private static final int WIDE = 196;
 
+    /** This method of {@code ManualState} affects no result, and the stored hashes of release 1.1.0 lack it. */
+    private static final String OMITTED_METHOD = "needsTrialRestore";
+
     private static final ClassValue<String> KNOWN = new ClassValue<>()
     {
         @Override
@@ -77,8 +80,10 @@ public final class CodeHash
             for (int left = in.getChar(); left > 0; left--)
             {
                 skip(Character.BYTES);
+                final boolean isOmitted = file.describe(in.getChar(in.position())).equals(OMITTED_METHOD);
                 addConstants(2);
-                sum += readAttributes();
+                final long member = readAttributes();
+                sum += isOmitted ? 0 : member;
             }
         }
         return sum + readAttributes();
