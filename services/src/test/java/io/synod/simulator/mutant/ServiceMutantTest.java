@@ -8,10 +8,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 import io.synod.services.ProofScripts;
+import io.synod.services.ReplayScripts;
 import io.synod.services.ServiceScripts;
 import io.synod.services.StateScripts;
 
-/** Breaks the rules of callers, idempotency keys, bursts of events, proofs of snapshots and large states. */
+/** Breaks the rules of callers, idempotency keys, bursts of events, proofs of snapshots, replays and large states. */
 @Tag("once")
 @Tag("slow")
 final class ServiceMutantTest
@@ -117,11 +118,20 @@ final class ServiceMutantTest
             .and("services/state/GraphReader.java", "fits && claim(place) ?",
                 "kind != Container.LINKED_HASH_MAP && fits && claim(place) ?"));
 
+    private static final String VERSIONS = "machine-versions.md";
+    private static final String REPLAY = "machine/ReplayProof.java";
+    private static final List<Mutant> OF_REPLAYS = List.of(
+        Mutant.of("A replay may give another state", VERSIONS, REPLAY, " || now.state() != noted.state()", ""),
+        Mutant.of("Changed code replays what was not noted", VERSIONS, REPLAY,
+            "part.history.steps() != part.provedSteps", "false"),
+        Mutant.of("A member with peers runs changed code", VERSIONS, REPLAY, "isSilent && members > 1", "false"));
+
     @TestFactory
     List<DynamicTest> killsEveryMutant()
     {
         return MutantSuite.of(getClass(), MutantGroup.of(ServiceScripts.class, MUTANTS, 2),
             MutantGroup.of(StateScripts.class, OF_STATES, 7),
+            MutantGroup.of(ReplayScripts.class, OF_REPLAYS, 1),
             // A class loader scans each service's class only once.
             MutantGroup.of(ProofScripts.class, OF_ENCODERS, 4).isolated());
     }
