@@ -119,7 +119,7 @@ final class PageTest
             browser.submit("wrong \u20ac");
             browser.await("This token is invalid");
             browser.submit(PageToken.create(KeyFile.read(keys), Instant.now().plusSeconds(600)));
-            browser.await(name, subscription + "\\t2\\t2\\t", Release.NAME);
+            browser.await(name, subscription + "\\n2\\n2\\n", Release.NAME);
             browser.takePicture(PICTURES.resolve("long-names-phone.png"), 360, 1600, "light");
             takePicture("long-names");
         }

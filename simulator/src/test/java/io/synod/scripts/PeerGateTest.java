@@ -185,7 +185,7 @@ public final class PeerGateTest
     void aMarkThatCannotBeWrittenIsNotAnnounced() throws IOException
     {
         final GateNodes nodes = running();
-        final Path obstacle = Files.createDirectory(nodes.directory(2).resolve("node.tmp"));
+        final Path obstacle = Files.createDirectories(nodes.directory(2).resolve("node.tmp/not-empty"));
         assertTakesPart(nodes, 2);
         nodes.runSeconds(25);
         Files.delete(obstacle);
