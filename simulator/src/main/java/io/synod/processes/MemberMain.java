@@ -62,9 +62,12 @@ final class MemberMain
             "memberId", args[0], "members", args[1], "dataDirectory", args[2], "transport.driverDirectory", args[3]));
         final NodeBuilder builder = SynodNode.builder(NodeSetup.load(options));
         final ReplicatedStateMachine machine = factory.newMachine();
-        if (machine != null && machine.needsTrialRestore())
+        final ReplicatedStateMachine second =
+            machine != null && machine.needsTrialRestore() ? factory.newMachine() : machine;
+        // The JVM has only one instance of a lambda without state.
+        if (second != machine)
         {
-            builder.stateMachineFactory(List.of(machine, factory.newMachine()).iterator()::next);
+            builder.stateMachineFactory(List.of(machine, second).iterator()::next);
         }
         else if (machine != null)
         {

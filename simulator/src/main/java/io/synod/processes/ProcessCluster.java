@@ -298,7 +298,7 @@ public final class ProcessCluster implements AutoCloseable
     {
         try
         {
-            clients.forEach(SynodClient::close);
+            clients.forEach(SynodClient::abort);
             checkNoneDied();
         }
         finally

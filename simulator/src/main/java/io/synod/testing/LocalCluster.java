@@ -319,8 +319,9 @@ public final class LocalCluster implements AutoCloseable
                 return;
             }
             isClosed = true;
-            parts.addAll(clients);
-            Arrays.stream(nodes).filter(Objects::nonNull).forEach(parts::add);
+            // The data is deleted, so queued commands need not be stored.
+            clients.forEach(client -> parts.add(client::abort));
+            Arrays.stream(nodes).filter(Objects::nonNull).forEach(node -> parts.add(node::abort));
         }
         parts.add(() -> FileTrees.deleteUnchecked(directory));
         Closing.closeAll(parts.toArray(new AutoCloseable[0]));
