@@ -7,6 +7,7 @@ import java.util.concurrent.TimeoutException;
 
 import io.synod.OrderedLog;
 import io.synod.SynodException;
+import io.synod.UnknownOutcomeException;
 import io.synod.failure.Reason;
 import io.synod.support.Causes;
 
@@ -29,6 +30,16 @@ final class Futures
                 " s. Check the cluster with 'synod doctor'", cause);
         }
         return new SynodException(Causes.reasonOf(cause), "cannot " + action + ": " + cause.getMessage(), cause);
+    }
+
+    /**
+     * Like {@link #failure}, for a record's failure that the application may not have seen. Reading the message of an
+     * unknown outcome could count as seeing it.
+     */
+    static SynodException unseenFailure(final String action, final Throwable cause)
+    {
+        return cause instanceof UnknownOutcomeException unknown ? new SynodException(unknown.reason(), "cannot " +
+            action + ": a record may be missing. Open the producer again, and resend", cause) : failure(action, cause);
     }
 
     /** Returns the futures' results in order. Fails if any future fails, but only after all have completed. */

@@ -225,7 +225,8 @@ public final class NumberedProducer<T> implements AutoCloseable
     {
         final Throwable cause = Causes.unwrapAll(thrown);
         final Throwable explained = cause instanceof SynodException ended ? topic.explained(ended) : cause;
-        failure.compareAndSet(null, Futures.failure("send to the " + topic + " after an earlier failure", explained));
+        failure.compareAndSet(null,
+            Futures.unseenFailure("send to the " + topic + " after an earlier failure", explained));
         return explained;
     }
 
