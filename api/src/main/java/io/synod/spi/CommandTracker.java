@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
+import io.synod.failure.Reason;
 import io.synod.support.Causes;
 
 /**
@@ -37,6 +38,12 @@ public interface CommandTracker
         public <T> CompletableFuture<T> track(final Supplier<CompletableFuture<T>> task)
         {
             return task.get();
+        }
+
+        @Override
+        public <T> CompletableFuture<T> trackUnordered(final CompletableFuture<T> task)
+        {
+            return task;
         }
     };
 
@@ -116,8 +123,31 @@ public interface CommandTracker
     }
 
     /**
+     * Makes {@code close} wait for a running task, and report its unseen failure. The task has no place in the order of
+     * its thread's commands. Completing or cancelling the returned future cancels it.
+     */
+    <T> CompletableFuture<T> trackUnordered(CompletableFuture<T> task);
+
+    /** Like {@code thenApply}, but does not count as the application's callback. See {@link #translate}. */
+    static <T, U> CompletableFuture<U> map(final CompletableFuture<T> future, final Function<T, U> value)
+    {
+        return future instanceof Watched<?> ?
+            translate(future, value, CommandTracker::wrapped) : future.thenApply(value);
+    }
+
+    /**
+     * Wraps a failure as a dependent stage does, unless it follows a gap. Wrapping reads the message, which would count
+     * as seeing the gap.
+     */
+    static Throwable wrapped(final Throwable failure)
+    {
+        return failure instanceof CompletionException || Causes.hasReason(failure, Reason.AFTER_GAP) ?
+            failure : new CompletionException(failure);
+    }
+
+    /**
      * Converts the outcome of a command. Unlike with {@code handle}, the log does not take that for the application's
-     * callback: the outcome is seen only when the returned future is read. The functions must not throw.
+     * callback: the outcome is seen only when the returned future is read.
      */
     static <T, U> CompletableFuture<U> translate(
         final CompletableFuture<T> future, final Function<T, U> value, final UnaryOperator<Throwable> failure)

@@ -58,6 +58,12 @@ final class PartitionLink
         offsetNs = environment.epochOffsetNs();
     }
 
+    /** Null before the first request, and after a drop or a restore. */
+    OrderedLog openLog()
+    {
+        return log;
+    }
+
     long timeNs()
     {
         return environment.clock().nanoTime() + offsetNs;

@@ -202,7 +202,8 @@ public final class PartitionedStore
 
     /**
      * Like {@link #transact}, but never blocks. The function must not block either. Cancelling the future stops further
-     * attempts, but not a commit that is in flight. The future's callbacks may block.
+     * attempts, but not a commit that is in flight. The future's callbacks may block. Closing the client or node waits
+     * for the transaction, and reports a failure that the application has not seen.
      *
      * @param function may run several times, on any thread. Its attempt ends when the stage that it returns completes.
      * @param <T>      the type of its result.
@@ -212,7 +213,8 @@ public final class PartitionedStore
         final Function<? super AsyncTransaction, ? extends CompletionStage<T>> function)
     {
         Objects.requireNonNull(function, "function must not be null");
-        return new TransactionRun<T>(client, timeoutNs, client.environment.callbacks(), function::apply).start();
+        return client.tracker().trackUnordered(
+            new TransactionRun<T>(client, timeoutNs, client.environment.callbacks(), function::apply).start());
     }
 
     /**

@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 import io.synod.NamedLogs;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.node.FutureLog;
+import io.synod.spi.CommandTracker;
 import io.synod.support.Causes;
 import io.synod.transactions.protocol.Description;
 import io.synod.transactions.protocol.Span;
@@ -66,6 +68,13 @@ final class StoreClient
     PartitionLink link(final int partition)
     {
         return links.computeIfAbsent(partition, key -> new PartitionLink(this, key));
+    }
+
+    /** The tracker of any open partition will do, because they all close with the client. */
+    CommandTracker tracker()
+    {
+        return links.values().stream().map(PartitionLink::openLog).filter(Objects::nonNull).findFirst()
+            .map(FutureLog::trackerOf).orElse(CommandTracker.NONE);
     }
 
     PartitionLink linkOf(final byte[] key)

@@ -3,6 +3,7 @@ package io.synod.topics;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import org.junit.jupiter.api.AfterAll;
@@ -18,12 +19,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 import io.synod.Codec;
 import io.synod.LogOptions;
 import io.synod.SynodException;
+import io.synod.UnknownOutcomeException;
 import io.synod.failure.Reason;
 import io.synod.messaging.AtomicAppender;
 import io.synod.messaging.AtomicBatch;
 import io.synod.node.SynodClient;
 import io.synod.support.Causes;
 import io.synod.testing.LocalCluster;
+import io.synod.transactions.PartitionedStore;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -106,6 +109,40 @@ final class UnnoticedRecordsTest
         appender.append(new AtomicBatch().add("absent", new byte[1]));
         assertTrue(assertThrows(SynodException.class, client::close).getMessage().contains("could not store 1 "));
         assertEquals(1, stored());
+    }
+
+    @Test
+    void closingTheClientWaitsForTransactionsAndReportsThoseThatFail() throws Exception
+    {
+        final PartitionedStore store = PartitionedStore.create(client.logs(), "store", LogOptions.defaults()).get();
+        final CompletableFuture<Void> gate = new CompletableFuture<>();
+        store.transactAsync(tx -> CompletableFuture.failedFuture(new IllegalStateException("unseen")));
+        store.transactAsync(tx -> gate.thenRun(() -> tx.put("cancelled", "value"))).cancel(false);
+        store.transactAsync(tx -> gate.thenRun(() -> tx.put("key", "value")));
+        gate.completeOnTimeout(null, 100, TimeUnit.MILLISECONDS);
+
+        assertTrue(assertThrows(SynodException.class, client::close).getMessage().contains("could not store 1 "));
+        final PartitionedStore reopened = PartitionedStore.open(cluster.node(0).logs(), "store").get();
+        assertTrue(reopened.<Boolean>transact(tx -> tx.get("key").isPresent() && tx.get("cancelled").isEmpty()));
+    }
+
+    @Test
+    void endingANumberedProducerDoesNotReadTheMessageThatClosesAGap()
+    {
+        final AtomicInteger reads = new AtomicInteger();
+        final UnknownOutcomeException later = new UnknownOutcomeException(Reason.UNKNOWN_OUTCOME, "after a gap")
+        {
+            private static final long serialVersionUID = 1;
+
+            @Override
+            public String getMessage()
+            {
+                reads.incrementAndGet();
+                return super.getMessage();
+            }
+        };
+        assertEquals(Reason.UNKNOWN_OUTCOME, Futures.unseenFailure("send", later).reason());
+        assertEquals(0, reads.get());
     }
 
     @ParameterizedTest

@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 
 import io.synod.Consistency;
@@ -66,14 +67,24 @@ final class ReleasedCalls
         }
         final Boolean known = isReleased;
         final AtomicBoolean isAwaited = new AtomicBoolean(!isCommand || wait == null || known == null);
-        final CompletableFuture<byte[]> response = exchange(call, consistency,
-            Boolean.TRUE.equals(known) || call.request() == null, () -> isAwaited.get() || commands.get() == number);
-        if (isCommand && wait != null && known == null)
+        final boolean startsReleased = Boolean.TRUE.equals(known) || call.request() == null;
+        // A callback or a wait on the caller's future would count as the caller's having seen its failure.
+        final CompletableFuture<Void> answered = new CompletableFuture<>();
+        final CompletableFuture<Result<R>> result = sendForm(call, consistency, startsReleased, (first, failure) ->
         {
-            await(response, wait);
+            final CompletableFuture<Result<R>> rest = failure != null ? CompletableFuture.failedFuture(failure) :
+                CompletableFuture.completedFuture(first).thenCompose(response -> resendIfRefused(
+                call, consistency, startsReleased, response, () -> isAwaited.get() || commands.get() == number))
+                .thenCompose(response -> codec.complete(call, response, null));
+            final CompletableFuture<?> unused = rest.handle((value, ex) -> answered.complete(null));
+            return rest;
+        });
+        if (isCommand && wait != null && known == null && !result.isDone())
+        {
+            await(answered, wait);
             isAwaited.set(false);
         }
-        return response.thenCompose(bytes -> codec.complete(call, bytes, null));
+        return result;
     }
 
     private static void await(final CompletableFuture<?> response, final Duration wait)
@@ -92,44 +103,45 @@ final class ReleasedCalls
         }
     }
 
-    private CompletableFuture<byte[]> exchange(
+    private CompletableFuture<byte[]> resendIfRefused(
         final CallCodec.Encoded call,
         final Consistency consistency,
-        final boolean startsReleased,
+        final boolean wasReleased,
+        final byte[] first,
         final BooleanSupplier mayResend)
     {
-        return sendForm(call, consistency, startsReleased).thenCompose(first ->
+        if (call.request() == null && isOvertaken(first))
         {
-            if (call.request() == null && isOvertaken(first))
-            {
-                throw call.failure();
-            }
-            final boolean isRefused = startsReleased ? isOvertaken(first) : isRefusal(first);
-            if (!isRefused || call.request() == null || !mayResend.getAsBoolean())
-            {
-                return CompletableFuture.completedFuture(first);
-            }
-            return sendForm(call, consistency, !startsReleased)
-                .thenApply(second -> isOvertaken(second) ? first : second);
-        });
+            throw call.failure();
+        }
+        final boolean isRefused = wasReleased ? isOvertaken(first) : isRefusal(first);
+        if (!isRefused || call.request() == null || !mayResend.getAsBoolean())
+        {
+            return CompletableFuture.completedFuture(first);
+        }
+        return sendForm(call, consistency, !wasReleased, (second, failure) -> failure != null ?
+            CompletableFuture.failedFuture(failure) :
+            CompletableFuture.completedFuture(isOvertaken(second) ? first : second));
     }
 
-    private CompletableFuture<byte[]> sendForm(
-        final CallCodec.Encoded call, final Consistency consistency, final boolean released)
+    private <T> CompletableFuture<T> sendForm(
+        final CallCodec.Encoded call,
+        final Consistency consistency,
+        final boolean released,
+        final BiFunction<byte[], Throwable, CompletableFuture<T>> then)
     {
         final byte[] request = released ? call.released() : call.request();
+        final BiFunction<byte[], Throwable, CompletableFuture<T>> next = (response, failure) ->
+        {
+            if (failure == null && (isOvertaken(response) || !isRefusal(response)))
+            {
+                isReleased = released && !isOvertaken(response);
+            }
+            return then.apply(response, failure);
+        };
         try
         {
-            final CompletableFuture<byte[]> sent =
-                call.method().isCommand ? log.submit(request) : log.query(request, consistency);
-            return sent.thenApply(response ->
-            {
-                if (isOvertaken(response) || !isRefusal(response))
-                {
-                    isReleased = released && !isOvertaken(response);
-                }
-                return response;
-            });
+            return call.method().isCommand ? log.submit(request, next) : log.query(request, consistency, next);
         }
         catch (final InterruptedException ex)
         {

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.support.Causes;
+import io.synod.testing.LocalCluster;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -108,6 +109,28 @@ class ReleasedCallsTest
             "'result':{'first_name':'ann','id':42,'mail':'mailto:a','password':null,'tier':'basic','visits':1}",
             Host.active(Registry.create())
                 .command("{'register':[{'id':7,'first_name':'ann','tier':'basic','mail':'mailto:a'}]}"));
+    }
+
+    @Test
+    void callsFailAfterAFailureUntilTheCallerHasSeenOne()
+    {
+        try (LocalCluster cluster = LocalCluster.builder(1).stateMachine(Registry::create).start())
+        {
+            final ServiceClient<Registry> client = ServiceClient.of(Registry.class, cluster.node(0));
+            CompletableFuture<?> last = cluster.node(0).appendAsync(new byte[32 << 20]);
+            for (int i = 0; i < 3; i++)
+            {
+                while (!last.isDone())
+                {
+                    Thread.yield();
+                }
+                last = client.call(registry -> registry.register(visible("ann")));
+            }
+
+            assertEquals(Reason.AFTER_GAP, Causes.reasonOf(assertThrows(CompletionException.class, last::join)));
+            client.call(registry -> registry.register(visible("bob"))).join();
+            assertEquals(1, client.blocking().seen().size());
+        }
     }
 
     @Test

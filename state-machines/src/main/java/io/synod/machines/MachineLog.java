@@ -20,6 +20,7 @@ import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.machines.refusal.NoMachine;
+import io.synod.spi.CommandTracker;
 
 /**
  * A client's view of the log for one of several {@link StateMachines}. It prefixes each command and query with the
@@ -172,7 +173,7 @@ public final class MachineLog extends ForwardingLog
     @Override
     public CompletableFuture<byte[]> submit(final byte[] command) throws InterruptedException
     {
-        return log.submit(name.address(command)).thenApply(MachineLog::checked);
+        return CommandTracker.map(log.submit(name.address(command)), MachineLog::checked);
     }
 
     @Override
@@ -192,7 +193,7 @@ public final class MachineLog extends ForwardingLog
     @Override
     public CompletableFuture<byte[]> submitAsync(final byte[] command)
     {
-        return log.submitAsync(name.address(command)).thenApply(MachineLog::checked);
+        return CommandTracker.map(log.submitAsync(name.address(command)), MachineLog::checked);
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 
 import io.synod.Consistency;
 import io.synod.OrderedLog;
@@ -17,6 +18,7 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.machines.refusal.NoMachine;
+import io.synod.spi.CommandTracker;
 
 /**
  * A large, replicated, off-heap hash map, kept by a {@link MapMachine} on each member. It has no key order and no
@@ -69,7 +71,7 @@ public final class LargeMap
      */
     public CompletableFuture<Void> put(final byte[] key, final byte[] value)
     {
-        return set(Arrays.asList(key, nonNull(value))).thenApply(found -> null);
+        return set(Arrays.asList(key, nonNull(value)), found -> null);
     }
 
     /**
@@ -86,7 +88,7 @@ public final class LargeMap
             fields.add(key);
             fields.add(nonNull(value));
         });
-        return set(fields).thenApply(found -> null);
+        return set(fields, found -> null);
     }
 
     /**
@@ -122,7 +124,7 @@ public final class LargeMap
      */
     public CompletableFuture<Boolean> remove(final byte[] key)
     {
-        return set(Arrays.asList(key, null)).thenApply(found -> found > 0);
+        return set(Arrays.asList(key, null), found -> found > 0);
     }
 
     /**
@@ -199,7 +201,7 @@ public final class LargeMap
         return Objects.requireNonNull(value, "a value must not be null: use remove");
     }
 
-    private CompletableFuture<Long> set(final List<byte[]> fields)
+    private <T> CompletableFuture<T> set(final List<byte[]> fields, final LongFunction<T> ofFound)
     {
         for (int i = 0; i < fields.size(); i += 2)
         {
@@ -209,7 +211,8 @@ public final class LargeMap
                 return refused(problem);
             }
         }
-        return submit(Message.of(Message.SET, fields), answer -> readIsDone(answer) ? answer.getLong() : 0);
+        return submit(
+            Message.of(Message.SET, fields), answer -> ofFound.apply(readIsDone(answer) ? answer.getLong() : 0));
     }
 
     private CompletableFuture<Boolean> swap(final byte[] key, final byte[] expected, final byte[] value)
@@ -228,7 +231,7 @@ public final class LargeMap
     {
         try
         {
-            return log.submit(command).thenApply(LargeMap::checked).thenApply(read);
+            return CommandTracker.map(log.submit(command), answer -> read.apply(checked(answer)));
         }
         catch (final InterruptedException ex)
         {

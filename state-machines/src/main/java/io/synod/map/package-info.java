@@ -8,6 +8,6 @@
  * <dt>Advanced</dt>
  * <dd>{@link LargeMap}, {@link MapFullException}, {@link MapMachine}, {@link MapStatus}</dd>
  * </dl>
- * May import: {@code io.synod} and {@code io.synod.machines.refusal}, nothing else of Synod.
+ * May import: {@code io.synod}, {@code io.synod.spi} and {@code io.synod.machines.refusal}, nothing else of Synod.
  */
 package io.synod.map;

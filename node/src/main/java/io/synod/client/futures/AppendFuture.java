@@ -6,7 +6,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -26,8 +27,8 @@ import io.synod.support.Uncaught;
 final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker.Watched<T>
 {
     @SuppressWarnings("rawtypes")
-    private static final AtomicIntegerFieldUpdater<AppendFuture> IS_TRANSLATED =
-        AtomicIntegerFieldUpdater.newUpdater(AppendFuture.class, "isTranslated");
+    private static final AtomicReferenceFieldUpdater<AppendFuture, Object> STATE =
+        AtomicReferenceFieldUpdater.newUpdater(AppendFuture.class, Object.class, "state");
 
     /** The queue that limits the futures, including those whose callbacks are pending. */
     interface Owner
@@ -48,30 +49,48 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
         {
             // Only a queue that pauses needs to know.
         }
+
+        /** Called when the application completes or cancels the future. */
+        default void onAbandoned()
+        {
+            // A queued command stays queued.
+        }
     }
 
     /** The future that the application has instead of the one that it translates. */
-    private record Translation<T, U>(AppendFuture<U> future, Function<T, U> value, UnaryOperator<Throwable> failure)
+    private record Translation<T, U>(
+        AppendFuture<U> future, Function<T, U> value, UnaryOperator<Throwable> failure, AtomicBoolean isClaimed)
     {
         void complete(final T result, final Throwable reason)
         {
-            future.settle(reason == null ? value.apply(result) : null, reason == null ? null : failure.apply(reason));
+            try
+            {
+                future.settle(
+                    reason == null ? value.apply(result) : null, reason == null ? null : failure.apply(reason));
+            }
+            catch (final Throwable ex)
+            {
+                future.settle(null, CommandTracker.wrapped(ex));
+            }
             future.runCallbacks();
         }
+    }
+
+    /** The future that threads wait on. It has no callbacks. */
+    private static final class Awaited<T> extends CompletableFuture<T>
+    {
     }
 
     /** The length of the answer that this future retains. Set before the future is passed to the callbacks. */
     int answerLength;
 
     /**
-     * The future that threads wait on. It has no callbacks. The first outcome wins, even if the application sets it by
-     * completing or cancelling this future.
+     * Null at first. It then becomes the result itself, or an {@link Awaited} if the result is null or a failure, or if
+     * a thread waits. The first outcome wins, even if the application sets it by completing or cancelling this future.
      */
-    private final CompletableFuture<T> outcome = new CompletableFuture<>();
+    private volatile Object state;
     private final Owner owner;
     private volatile Translation<T, ?> translation;
-    /** Set by the one thread that completes the {@link #translation}. */
-    private volatile int isTranslated;
 
     /** {@code waitCause} explains timeouts. */
     AppendFuture(final Owner owner, final Supplier<WaitCause> waitCause)
@@ -89,12 +108,12 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
     public <U> CompletableFuture<U> translate(final Function<T, U> value, final UnaryOperator<Throwable> failure)
     {
         final AppendFuture<U> translated = new AppendFuture<>(attention, Owner.NONE);
-        translation = new Translation<>(translated, value, failure);
+        translation = new Translation<>(translated, value, failure, new AtomicBoolean());
         if (super.isDone())
         {
             completeTranslation();
         }
-        else if (outcome.isDone())
+        else if (isDone())
         {
             owner.onLateCallback();
         }
@@ -103,10 +122,10 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
 
     private void completeTranslation()
     {
-        if (translation != null && IS_TRANSLATED.compareAndSet(this, 0, 1))
+        if (translation != null && translation.isClaimed.compareAndSet(false, true))
         {
             final Throwable reason = failure();
-            translation.complete(reason == null ? outcome.join() : null, reason);
+            translation.complete(reason == null ? awaitResult() : null, reason);
         }
     }
 
@@ -125,20 +144,51 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
     /** Sets the outcome, which is {@code value} if {@code failure} is null. Wakes waiters, but runs no callbacks. */
     void settle(final T value, final Throwable failure)
     {
-        if (failure == null)
+        if (failure != null)
         {
-            outcome.complete(value);
+            outcome().completeExceptionally(failure);
         }
-        else
+        else if (value == null || !STATE.compareAndSet(this, null, value))
         {
-            outcome.completeExceptionally(failure);
+            outcome().complete(value);
         }
+    }
+
+    /** The result, if it was set without an {@link Awaited}; otherwise null. */
+    @SuppressWarnings("unchecked") // Only settle stores anything but an Awaited.
+    private T plainResult()
+    {
+        final Object current = state;
+        return current instanceof Awaited<?> ? null : (T)current;
+    }
+
+    /** Allocates, so the usual paths try {@link #plainResult} first. */
+    @SuppressWarnings("unchecked") // The state has this future's type.
+    private CompletableFuture<T> outcome()
+    {
+        if (state == null)
+        {
+            STATE.compareAndSet(this, null, new Awaited<T>());
+        }
+        final T plain = plainResult();
+        return plain == null ? (Awaited<T>)state : CompletableFuture.completedFuture(plain);
+    }
+
+    private T awaitResult()
+    {
+        final T plain = plainResult();
+        return plain == null ? outcome().join() : plain;
+    }
+
+    private boolean hasFailed()
+    {
+        return state instanceof Awaited<?> awaited && awaited.isCompletedExceptionally();
     }
 
     /** Fails a request that was never queued, and so has no callbacks yet. */
     void refuse(final Throwable failure)
     {
-        outcome.completeExceptionally(failure);
+        outcome().completeExceptionally(failure);
         super.completeExceptionally(failure);
     }
 
@@ -152,7 +202,7 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
     public <U> CompletableFuture<U> newIncompleteFuture()
     {
         attention.onRead();
-        if (outcome.isDone() && !super.isDone())
+        if (isDone() && !super.isDone())
         {
             owner.onLateCallback();
         }
@@ -168,7 +218,7 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
             final Throwable reason = failure();
             if (reason == null)
             {
-                super.complete(outcome.join());
+                super.complete(awaitResult());
             }
             else
             {
@@ -187,28 +237,32 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
     /** Why the command failed; null if it succeeded. Call this only after {@link #settle}. */
     private Throwable failure()
     {
-        return outcome.isCompletedExceptionally() ?
-            outcome.handle((final T value, final Throwable reason) -> reason).join() : null;
+        return hasFailed() ?
+            outcome().handle((final T value, final Throwable reason) -> reason).join() : null;
     }
 
     @Override
     public boolean complete(final T value)
     {
         attention.onGivenUp();
-        return outcome.complete(value) && super.complete(value);
+        final boolean isFirst = outcome().complete(value);
+        owner.onAbandoned();
+        return isFirst && super.complete(value);
     }
 
     @Override
     public boolean completeExceptionally(final Throwable reason)
     {
         attention.onGivenUp();
-        return outcome.completeExceptionally(reason) && super.completeExceptionally(reason);
+        final boolean isFirst = outcome().completeExceptionally(reason);
+        owner.onAbandoned();
+        return isFirst && super.completeExceptionally(reason);
     }
 
     @Override
     public boolean cancel(final boolean mayInterruptIfRunning)
     {
-        return completeExceptionally(new CancellationException()) || outcome.isCancelled();
+        return completeExceptionally(new CancellationException()) || isCancelled();
     }
 
     @Override
@@ -218,7 +272,8 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
         owner.onWaiting(1);
         try
         {
-            return outcome.get();
+            final T plain = plainResult();
+            return plain == null ? outcome().get() : plain;
         }
         finally
         {
@@ -232,7 +287,8 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
         owner.onWaiting(1);
         try
         {
-            return outcome.get(timeout, unit);
+            final T plain = plainResult();
+            return plain == null ? outcome().get(timeout, unit) : plain;
         }
         finally
         {
@@ -247,7 +303,7 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
         owner.onWaiting(1);
         try
         {
-            return outcome.join();
+            return awaitResult();
         }
         finally
         {
@@ -259,7 +315,7 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
     public T getNow(final T valueIfAbsent)
     {
         onPolled();
-        return outcome.getNow(valueIfAbsent);
+        return isDone() ? awaitResult() : valueIfAbsent;
     }
 
     /** Overrides a method added in JDK 19. The inherited version would not see the outcome until the callbacks run. */
@@ -267,9 +323,9 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
     {
         if (!isDone() || isCompletedExceptionally())
         {
-            throw new IllegalStateException("the command has no outcome: " + outcome);
+            throw new IllegalStateException("the command has no outcome: " + outcome());
         }
-        return outcome.join();
+        return awaitResult();
     }
 
     /** As {@link #resultNow}, for a command that has failed. */
@@ -277,7 +333,7 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
     {
         if (!isCompletedExceptionally() || isCancelled())
         {
-            throw new IllegalStateException("the command has not failed: " + outcome);
+            throw new IllegalStateException("the command has not failed: " + outcome());
         }
         return Causes.unwrap(failure());
     }
@@ -285,26 +341,27 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
     @Override
     public boolean isDone()
     {
-        return outcome.isDone();
+        final Object current = state;
+        return current instanceof Awaited<?> awaited ? awaited.isDone() : current != null;
     }
 
     @Override
     public boolean isCancelled()
     {
-        return outcome.isCancelled();
+        return state instanceof Awaited<?> awaited && awaited.isCancelled();
     }
 
     @Override
     public boolean isCompletedExceptionally()
     {
         onPolled();
-        return outcome.isCompletedExceptionally();
+        return hasFailed();
     }
 
     /** Polling shows a failure only once there is one. */
     private void onPolled()
     {
-        if (outcome.isDone())
+        if (isDone())
         {
             attention.onRead();
         }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client.futures;
 
+import java.util.List;
 import java.util.function.Supplier;
 
 import io.synod.client.aeron.WaitCause;
@@ -15,8 +16,8 @@ final class Attention
     private volatile boolean isRead;
     private volatile boolean isHandled;
     private volatile boolean isGivenUp;
-    /** The gap that the request's failure belongs to; null if there is none. */
-    private volatile Gap gap;
+    /** The gaps that the request's failure reveals; null if there are none. */
+    private volatile List<Gap> gaps;
 
     Attention(final Supplier<WaitCause> waitCause)
     {
@@ -32,10 +33,10 @@ final class Attention
     void onRead()
     {
         isRead = true;
-        final Gap joined = gap;
+        final List<Gap> joined = gaps;
         if (joined != null)
         {
-            joined.see();
+            joined.forEach(Gap::see);
         }
     }
 
@@ -53,10 +54,10 @@ final class Attention
         onRead();
     }
 
-    /** Makes any later reading of the future count as seeing the gap. */
-    void joinGap(final Gap newGap)
+    /** Makes any later reading of the future count as seeing the gaps. */
+    void joinGaps(final List<Gap> newGaps)
     {
-        gap = newGap;
+        gaps = newGaps;
     }
 
     boolean isRead()

@@ -4,12 +4,15 @@ package io.synod.client.futures;
 import java.lang.System.Logger.Level;
 import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 
 import io.synod.ConflictException;
 import io.synod.failure.Reason;
@@ -26,8 +29,15 @@ final class CommandLedger
     static final class Series
     {
         /** Written only by that thread. */
-        private long count;
-        private volatile Gap gap;
+        volatile long count;
+        /** There can be several, because an earlier command may fail after a later one. Copied on write. */
+        private final AtomicReference<Gap[]> gaps = new AtomicReference<>(new Gap[0]);
+
+        private void add(final Gap gap)
+        {
+            gaps.updateAndGet(old ->
+                Stream.concat(Arrays.stream(old).filter(each -> !each.isSeen()), Stream.of(gap)).toArray(Gap[]::new));
+        }
     }
 
     private final ClientContext context;
@@ -70,25 +80,51 @@ final class CommandLedger
         {
             return;
         }
-        request.series = series.get().get();
-        request.ordinal = ++request.series.count;
-        final Gap gap = request.series.gap;
-        request.seenGap = gap != null && gap.isSeen() ? gap : null;
+        if (request.series == null)
+        {
+            request.series = series.get().get();
+        }
+        request.ordinal = request.series.count + 1;
+        request.series.count = request.ordinal;
     }
 
     /** Whether this thread's next command would pass a gap. */
     boolean hasUnseenGap()
     {
-        final Gap gap = series.get().get().gap;
-        return gap != null && !gap.isSeen();
+        for (final Gap gap : series.get().get().gaps.get())
+        {
+            if (!gap.isSeen())
+            {
+                return true;
+            }
+        }
+        return false;
     }
 
-    /** Returns the gap that the application had not seen when it handed this command over; null if there is none. */
+    /**
+     * Returns a gap that the application had not seen when it handed this command over, preferably one that is still
+     * unseen; null if there is none.
+     */
     static Gap gapBefore(final Request<?> request)
     {
-        final Gap gap = request.series == null ? null : request.series.gap;
-        return gap != null && gap != request.seenGap && gap.ordinal < request.ordinal &&
-            (!request.isNumbered() || usesUpNumber(gap.cause)) ? gap : null;
+        if (request.series == null)
+        {
+            return null;
+        }
+        Gap found = null;
+        for (final Gap gap : request.series.gaps.get())
+        {
+            if (stops(gap, request) && (found == null || found.isSeen()))
+            {
+                found = gap;
+            }
+        }
+        return found;
+    }
+
+    private static boolean stops(final Gap gap, final Request<?> request)
+    {
+        return gap.precedes(request) && (!request.isNumbered() || usesUpNumber(gap.cause));
     }
 
     /** After any other failure, a producer's later commands succeed only once the failed number is stored. */
@@ -119,13 +155,15 @@ final class CommandLedger
         }
         if (gap == null)
         {
-            gap = new Gap(this, request.ordinal, failure, context.unseenGaps);
-            request.series.gap = gap;
+            gap = new Gap(this, request, failure, context.unseenGaps);
+            request.series.add(gap);
         }
-        request.future.attention.joinGap(gap);
+        final List<Gap> revealed = Stream.concat(Stream.of(gap),
+            Arrays.stream(request.series.gaps.get()).filter(each -> stops(each, request))).toList();
+        request.future.attention.joinGaps(revealed);
         if (request.future.isRead())
         {
-            gap.see();
+            revealed.forEach(Gap::see);
         }
         if (gap.add() == 2 && !gap.isSeen())
         {

@@ -96,6 +96,13 @@ class ExplainedFuture<T> extends CompletableFuture<T>
     }
 
     @Override
+    public final CompletableFuture<T> whenCompleteAsync(final BiConsumer<? super T, ? super Throwable> action)
+    {
+        attention.onHandled();
+        return super.whenCompleteAsync(action);
+    }
+
+    @Override
     public final CompletableFuture<T> whenCompleteAsync(
         final BiConsumer<? super T, ? super Throwable> action, final Executor executor)
     {
@@ -108,6 +115,13 @@ class ExplainedFuture<T> extends CompletableFuture<T>
     {
         attention.onHandled();
         return super.handle(function);
+    }
+
+    @Override
+    public final <U> CompletableFuture<U> handleAsync(final BiFunction<? super T, Throwable, ? extends U> function)
+    {
+        attention.onHandled();
+        return super.handleAsync(function);
     }
 
     @Override
@@ -126,11 +140,42 @@ class ExplainedFuture<T> extends CompletableFuture<T>
     }
 
     @Override
+    public final CompletableFuture<T> exceptionallyAsync(final Function<Throwable, ? extends T> function)
+    {
+        attention.onHandled();
+        return super.exceptionallyAsync(function);
+    }
+
+    @Override
+    public final CompletableFuture<T> exceptionallyAsync(
+        final Function<Throwable, ? extends T> function, final Executor executor)
+    {
+        attention.onHandled();
+        return super.exceptionallyAsync(function, executor);
+    }
+
+    @Override
     public final CompletableFuture<T> exceptionallyCompose(
         final Function<Throwable, ? extends CompletionStage<T>> function)
     {
         attention.onHandled();
         return super.exceptionallyCompose(function);
+    }
+
+    @Override
+    public final CompletableFuture<T> exceptionallyComposeAsync(
+        final Function<Throwable, ? extends CompletionStage<T>> function)
+    {
+        attention.onHandled();
+        return super.exceptionallyComposeAsync(function);
+    }
+
+    @Override
+    public final CompletableFuture<T> exceptionallyComposeAsync(
+        final Function<Throwable, ? extends CompletionStage<T>> function, final Executor executor)
+    {
+        attention.onHandled();
+        return super.exceptionallyComposeAsync(function, executor);
     }
 
     /** {@code thenCompose} calls this, and passes the outcome on to another future. */

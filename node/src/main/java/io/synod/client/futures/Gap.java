@@ -2,6 +2,7 @@
 package io.synod.client.futures;
 
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 
 import io.synod.UnknownOutcomeException;
 import io.synod.failure.Reason;
@@ -14,20 +15,24 @@ final class Gap
 {
     /** With this many unseen gaps, {@code close} throws in any case, so further ones need not be kept. */
     private static final int MAX_UNSEEN = 1024;
+    private static final long OPEN = Long.MAX_VALUE;
 
     final CommandLedger ledger;
     /** The number of the first failed command among those of its thread. */
-    final long ordinal;
+    private final long ordinal;
+    private final CommandLedger.Series series;
     final RuntimeException cause;
     private final Set<Gap> unseen;
+    /** The number of the thread's last command when the gap was seen. */
+    private final AtomicLong end = new AtomicLong(OPEN);
     private long count;
-    private volatile boolean isSeen;
 
     /** The gap stays in {@code unseen} until it is seen. */
-    Gap(final CommandLedger ledger, final long ordinal, final RuntimeException cause, final Set<Gap> unseen)
+    Gap(final CommandLedger ledger, final Request<?> first, final RuntimeException cause, final Set<Gap> unseen)
     {
         this.ledger = ledger;
-        this.ordinal = ordinal;
+        ordinal = first.ordinal;
+        series = first.series;
         this.cause = cause;
         this.unseen = unseen;
         if (unseen.size() < MAX_UNSEEN)
@@ -49,12 +54,18 @@ final class Gap
 
     boolean isSeen()
     {
-        return isSeen;
+        return end.get() != OPEN;
+    }
+
+    /** Whether the thread handed this command over after the failed one, and before it had seen the gap. */
+    boolean precedes(final Request<?> request)
+    {
+        return ordinal < request.ordinal && request.ordinal <= end.get();
     }
 
     void see()
     {
-        isSeen = true;
+        end.compareAndSet(OPEN, series.count);
         unseen.remove(this);
     }
 

@@ -3,6 +3,7 @@ package io.synod.client.futures;
 
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 
 import io.synod.client.aeron.WaitCause;
 import io.synod.failure.Reason;
@@ -15,6 +16,8 @@ final class LedgerTracker implements CommandTracker
     private static final byte[] NOTHING = {};
     private static final WaitCause HELD = new WaitCause(Reason.TIMED_OUT,
         "the command waits for other requests of its producer or appender: run 'synod doctor' if that lasts");
+    private static final WaitCause RUNNING = new WaitCause(Reason.TIMED_OUT,
+        "the transaction has not ended yet: run 'synod doctor' if that lasts");
 
     private final CommandLedger ledger;
     private final ClientContext context;
@@ -62,8 +65,37 @@ final class LedgerTracker implements CommandTracker
     @Override
     public <T> Held<T> hold()
     {
+        return hold(new AppendFuture<>(AppendFuture.Owner.NONE, () -> HELD), null);
+    }
+
+    @Override
+    public <T> CompletableFuture<T> trackUnordered(final CompletableFuture<T> task)
+    {
+        final AppendFuture.Owner owner = new AppendFuture.Owner()
+        {
+            @Override
+            public void onCallbacks(final int answerLength)
+            {
+                // A task takes no capacity.
+            }
+
+            @Override
+            public void onAbandoned()
+            {
+                task.cancel(false);
+            }
+        };
+        final Held<T> entry = hold(new AppendFuture<>(owner, () -> RUNNING), new CommandLedger.Series());
+        final Future<?> unused = task.whenComplete((value, failure) -> entry.settle(value, failure).run());
+        return entry.future();
+    }
+
+    /** {@code series} is null for that of this thread. */
+    private <T> Held<T> hold(final AppendFuture<T> future, final CommandLedger.Series series)
+    {
         final Entry<T> entry = new Entry<>();
-        entry.request.future = new AppendFuture<>(AppendFuture.Owner.NONE, () -> HELD);
+        entry.request.future = future;
+        entry.request.series = series;
         count(1);
         ledger.onAdded(entry.request);
         return entry;

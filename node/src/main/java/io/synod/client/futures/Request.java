@@ -7,7 +7,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.Append;
 import io.synod.Consistency;
@@ -23,7 +22,7 @@ import io.synod.support.AppendPart;
  *
  * @param <T> the type of the result.
  */
-public final class Request<T>
+public sealed class Request<T>
 {
     /** The {@link #countedLength} of a request that has its outcome, or whose caller limits its memory. */
     static final int UNCOUNTED = -1;
@@ -34,7 +33,7 @@ public final class Request<T>
     private static final long MAX_LENGTH = RemoteClient.MAX_BYTES;
 
     /** A {@link CommandList} if {@link #count} is above 1, and otherwise the command or query. */
-    DirectBuffer bytes;
+    byte[] bytes;
     int count = 1;
     /** Whether {@link #bytes} is a list from {@link TaggedCommands}. */
     boolean isTagged;
@@ -42,18 +41,27 @@ public final class Request<T>
     long number = NO_NUMBER;
     /** Null for commands. */
     Consistency consistency;
-    /** Not null if the request is too long for any cluster. It then has no bytes, and is never queued. */
-    TooLongException tooLong;
     private boolean isCounted = true;
     /** Set when the request is queued. */
     AppendFuture<T> future;
     final Outcome<T> outcome;
     /** Whether Synod itself sends this command, and repeats it if necessary. */
     private boolean isUpkeep;
-    /** This and the next two fields belong to the {@link CommandLedger}. Null if that does not record the request. */
+    /** This and the next field belong to the {@link CommandLedger}. Null if that does not record the request. */
     CommandLedger.Series series;
     long ordinal;
-    Gap seenGap;
+
+    /** A request that is too long for any cluster. It has no bytes, and is never queued. */
+    private static final class TooLong<T> extends Request<T>
+    {
+        private final TooLongException failure;
+
+        private TooLong(final Outcome<T> outcome, final String message)
+        {
+            super(outcome);
+            failure = new TooLongException(message);
+        }
+    }
 
     private Request(final Outcome<T> outcome)
     {
@@ -65,7 +73,7 @@ public final class Request<T>
     {
         Objects.requireNonNull(command, "command must not be null");
         final Request<T> request = new Request<>(outcome);
-        request.bytes = new UnsafeBuffer(command.length > MAX_LENGTH ? command : command.clone());
+        request.bytes = command.length > MAX_LENGTH ? command : command.clone();
         return request;
     }
 
@@ -75,7 +83,7 @@ public final class Request<T>
         Objects.requireNonNull(consistency, "consistency must not be null");
         if (query.length > ReplicatedStateMachine.Query.MAX_LENGTH)
         {
-            return tooLong(outcome, "a query of " + query.length + " bytes is longer than " +
+            return new TooLong<>(outcome, "a query of " + query.length + " bytes is longer than " +
                 ReplicatedStateMachine.Query.MAX_LENGTH + ": shorten it, or submit it as a command");
         }
         final Request<T> request = command(query, outcome);
@@ -102,13 +110,13 @@ public final class Request<T>
         }
         if (commands.size() > maxCommands || length > MAX_LENGTH)
         {
-            return tooLong(Outcome.SEQUENCE, "an atomic append of " + commands.size() + " commands and " + length +
-                " bytes exceeds " + maxCommands + " commands or limits.maxCommandLength: split it");
+            return new TooLong<>(Outcome.SEQUENCE, "an atomic append of " + commands.size() + " commands and " +
+                length + " bytes exceeds " + maxCommands + " commands or limits.maxCommandLength: split it");
         }
         final Request<Long> request = new Request<>(Outcome.SEQUENCE);
         request.count = commands.size();
         request.bytes = request.count == 1 ?
-            new UnsafeBuffer(commands.get(0).clone()) : CommandList.of(commands.toArray(byte[][]::new));
+            commands.get(0).clone() : CommandList.of(commands.toArray(byte[][]::new)).byteArray();
         return request;
     }
 
@@ -124,37 +132,36 @@ public final class Request<T>
         final long length = TaggedCommands.lengthOf(append);
         if (count == 1 && length > MAX_LENGTH)
         {
-            return tooLong(Outcome.SEQUENCE, "a command of " + length + " bytes, with its subject, exceeds " +
+            return new TooLong<>(Outcome.SEQUENCE, "a command of " + length + " bytes, with its subject, exceeds " +
                 "limits.maxCommandLength: split it");
         }
         if (count > OrderedLog.MAX_ATOMIC_COMMANDS || length > MAX_LENGTH)
         {
-            return tooLong(Outcome.SEQUENCE, "an append of " + count + " commands and " + length + " bytes exceeds " +
-                OrderedLog.MAX_ATOMIC_COMMANDS + " commands or limits.maxCommandLength: split it");
+            return new TooLong<>(Outcome.SEQUENCE, "an append of " + count + " commands and " + length +
+                " bytes exceeds " + OrderedLog.MAX_ATOMIC_COMMANDS + " commands or limits.maxCommandLength: split it");
         }
         final Request<Long> request = new Request<>(Outcome.SEQUENCE);
         request.count = count;
         request.isTagged = true;
-        request.bytes = TaggedCommands.of(append);
-        return request;
-    }
-
-    private static <T> Request<T> tooLong(final Outcome<T> outcome, final String message)
-    {
-        final Request<T> request = new Request<>(outcome);
-        request.tooLong = new TooLongException(message);
+        request.bytes = TaggedCommands.of(append).byteArray();
         return request;
     }
 
     public boolean isTooLong()
     {
-        return tooLong != null;
+        return this instanceof TooLong<T>;
+    }
+
+    /** The failure of a request that {@link #isTooLong}. */
+    TooLongException tooLong()
+    {
+        return ((TooLong<T>)this).failure;
     }
 
     /** The failed future of a request that {@link #isTooLong}. */
     public CompletableFuture<T> rejection()
     {
-        return CompletableFuture.failedFuture(tooLong);
+        return CompletableFuture.failedFuture(tooLong());
     }
 
     Request<T> numbered(final long firstNumber)
@@ -189,27 +196,27 @@ public final class Request<T>
     /** The bytes that count toward the limit of the queue, or {@link #UNCOUNTED}. */
     int countedLength()
     {
-        return isCounted ? bytes.capacity() : UNCOUNTED;
+        return isCounted ? bytes.length : UNCOUNTED;
     }
 
-    /** Returns the request id, or a code of {@link io.synod.Appender}. */
+    /** Returns the request id, or a code of {@link io.synod.Appender}. {@code buffer} wraps the {@link #bytes}. */
     @SuppressWarnings("ReferenceEquality") // Outcome.SEQUENCE is a singleton.
-    long send(final RemoteClient client)
+    long send(final RemoteClient client, final DirectBuffer buffer)
     {
         if (consistency != null)
         {
-            return client.ask(bytes, 0, bytes.capacity(), consistency);
+            return client.ask(buffer, 0, bytes.length, consistency);
         }
         if (isTagged)
         {
-            return client.offerTagged(bytes, count);
+            return client.offerTagged(buffer, count);
         }
         if (count > 1 || isNumbered())
         {
-            return client.offerAll(number, bytes, count);
+            return client.offerAll(number, buffer, count);
         }
         return outcome == Outcome.SEQUENCE ?
-            client.offer(bytes, 0, bytes.capacity()) : client.submit(bytes, 0, bytes.capacity());
+            client.offer(buffer, 0, bytes.length) : client.submit(buffer, 0, bytes.length);
     }
 
     void onAck(final long sequence)

@@ -4,7 +4,6 @@ package io.synod.client.futures;
 import java.util.Iterator;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -13,6 +12,7 @@ import java.util.function.Supplier;
 
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.AckHandler;
 import io.synod.Acknowledged;
@@ -30,7 +30,7 @@ import io.synod.client.aeron.WaitCause;
 import io.synod.failure.Reason;
 import io.synod.protocol.CommandList;
 import io.synod.protocol.Rejection;
-import io.synod.support.Causes;
+import io.synod.spi.CommandTracker;
 import io.synod.support.QueueMemory;
 
 /**
@@ -41,6 +41,7 @@ public final class RequestQueue implements AckHandler, AnswerHandler
 {
     private static final int MAX_TRIES = 500;
     private static final long BETWEEN_TRIES_NS = 10_000_000L;
+    private static final byte[] NOTHING = {};
 
     private final ClientContext context;
     private final CommandLedger ledger;
@@ -56,6 +57,8 @@ public final class RequestQueue implements AckHandler, AnswerHandler
     // Used only by the polling thread.
 
     private final Long2ObjectHashMap<Request<?>> sent = new Long2ObjectHashMap<>();
+    /** Wraps a request only while it is being sent, so that it retains none. */
+    private final UnsafeBuffer sending = new UnsafeBuffer(NOTHING);
     private RemoteClient client;
     /** The request that was removed from the queue, but not sent yet. */
     private Request<?> next;
@@ -92,7 +95,7 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         request.future = new AppendFuture<>(capacity, waitCause);
         if (request.isTooLong())
         {
-            return refuse(request, request.tooLong);
+            return refuse(request, request.tooLong());
         }
         capacity.acquire(request.countedLength());
         return enqueue(request);
@@ -104,7 +107,7 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         request.future = new AppendFuture<>(capacity, waitCause);
         if (request.isTooLong())
         {
-            return refuse(request, request.tooLong);
+            return refuse(request, request.tooLong());
         }
         if (capacity.tryAcquire(request.countedLength()))
         {
@@ -248,10 +251,7 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         // Wrapping an exception, as whenComplete does too, reads its message. That would count as seeing a Gap.
         rest.handle((value, failure) ->
         {
-            // Wrap any other failure in the way that CompletableFuture wraps the failure of an upstream stage.
-            final boolean isKept = failure == null || failure instanceof CompletionException ||
-                Causes.hasReason(failure, Reason.AFTER_GAP);
-            request.future.settle(value, isKept ? failure : new CompletionException(failure));
+            request.future.settle(value, failure == null ? null : CommandTracker.wrapped(failure));
             queueCallbacks(request, answerLength);
             if (!context.isPolling())
             {
@@ -365,7 +365,9 @@ public final class RequestQueue implements AckHandler, AnswerHandler
             fail(next, gap.notSent());
             return true;
         }
-        final long requestId = next.send(client);
+        sending.wrap(next.bytes);
+        final long requestId = next.send(client, sending);
+        sending.wrap(NOTHING);
         if (requestId > 0)
         {
             sent.put(requestId, next);
@@ -424,11 +426,11 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         {
             final int overhead = request.count == 1 ? 0 : OrderedLog.ATOMIC_COMMAND_OVERHEAD;
             return new TooLongException("an append that counts as " +
-                (request.bytes.capacity() + request.count * (overhead - CommandList.HEAD_LENGTH)) + " bytes, with " +
+                (request.bytes.length + request.count * (overhead - CommandList.HEAD_LENGTH)) + " bytes, with " +
                 "its subjects and headers, is too long for maxCommandLength=" + client.maxCommandLength() + ": " +
                 Appender.describe(Appender.TOO_LONG));
         }
-        if (request.count > 1 && request.bytes.capacity() + request.count *
+        if (request.count > 1 && request.bytes.length + request.count *
             (long)(OrderedLog.ATOMIC_COMMAND_OVERHEAD - CommandList.HEAD_LENGTH) <= client.maxCommandLength())
         {
             return new TooLongException("the state machine's rejections of an atomic append of " + request.count +
@@ -437,11 +439,11 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         if (request.count > 1)
         {
             return new TooLongException("an atomic append of " + request.count + " commands has " +
-                (request.bytes.capacity() - request.count * CommandList.HEAD_LENGTH) + " bytes. With " +
+                (request.bytes.length - request.count * CommandList.HEAD_LENGTH) + " bytes. With " +
                 OrderedLog.ATOMIC_COMMAND_OVERHEAD + " more for each command, that exceeds maxCommandLength=" +
                 client.maxCommandLength() + ": split it, or raise limits.maxCommandLength");
         }
-        return new TooLongException("a command of " + request.bytes.capacity() +
+        return new TooLongException("a command of " + request.bytes.length +
             " bytes is longer than maxCommandLength=" + client.maxCommandLength() + ": " +
             Appender.describe(Appender.TOO_LONG));
     }

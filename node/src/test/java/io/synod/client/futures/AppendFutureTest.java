@@ -68,6 +68,18 @@ final class AppendFutureTest
     }
 
     @Test
+    void theFirstOutcomeWinsWithoutAWaitingThread()
+    {
+        future.settle(5L, null);
+        future.settle(null, new IllegalStateException("too late"));
+
+        assertFalse(future.cancel(false));
+        assertFalse(future.complete(7L));
+        assertFalse(future.isCompletedExceptionally());
+        assertEquals(5, future.join());
+    }
+
+    @Test
     void tellsItsFailureBeforeCallbacksRun()
     {
         final Throwable reason = new IllegalStateException("as of a log that was closed");

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client.futures;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 import org.agrona.concurrent.YieldingIdleStrategy;
 import org.junit.jupiter.api.Test;
@@ -12,7 +15,9 @@ import org.junit.jupiter.api.Timeout;
 
 import io.synod.SynodException;
 import io.synod.client.aeron.RemoteClient;
+import io.synod.client.aeron.WaitCause;
 import io.synod.failure.Reason;
+import io.synod.spi.CommandTracker;
 import io.synod.support.Causes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -62,6 +67,48 @@ final class LogFuturesTest
                 .join());
             assertThrows(ExecutionException.class, failed::get);
             assertFalse(futures.tracker().mayHaveGap());
+        }
+    }
+
+    @Test
+    void eachOfTwoGapsMustBeSeen()
+    {
+        try (LogFutures futures = new LogFutures(this::connect, YieldingIdleStrategy::new, () -> {}))
+        {
+            final CommandTracker tracker = futures.tracker();
+            for (int read = 0; read < 3; read++)
+            {
+                final CommandTracker.Held<Long> earlier = tracker.hold();
+                final CompletableFuture<?> later = tracker.refuse(new BackPressureException("full"));
+                earlier.settle(null, new IllegalStateException("refused")).run();
+                if (read < 2)
+                {
+                    assertThrows(ExecutionException.class, (read == 0 ? earlier.future() : later)::get);
+                }
+
+                // Reading a command that follows both gaps closes both.
+                final CompletableFuture<?> next = tracker.refuseAfterGap().orElseThrow();
+                assertThrows(ExecutionException.class, next::get);
+                assertFalse(tracker.mayHaveGap());
+            }
+        }
+    }
+
+    @Test
+    void asynchronousCallbacksThatGetTheFailureHandleIt()
+    {
+        final List<Function<CompletableFuture<Long>, Future<?>>> callbacks = List.of(
+            future -> future.whenCompleteAsync((value, failure) -> {}),
+            future -> future.handleAsync((value, failure) -> value),
+            future -> future.exceptionallyAsync(failure -> 0L),
+            future -> future.exceptionallyAsync(failure -> 0L, Runnable::run),
+            future -> future.exceptionallyComposeAsync(CompletableFuture::failedFuture),
+            future -> future.exceptionallyComposeAsync(CompletableFuture::failedFuture, Runnable::run));
+        for (final Function<CompletableFuture<Long>, Future<?>> callback : callbacks)
+        {
+            final AppendFuture<Long> future = new AppendFuture<>(AppendFuture.Owner.NONE, () -> WaitCause.NONE);
+            assertFalse(callback.apply(future).isDone());
+            assertTrue(future.attention.isHandled());
         }
     }
 
