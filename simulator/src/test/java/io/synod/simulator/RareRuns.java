@@ -62,6 +62,47 @@ public final class RareRuns
         }
     }
 
+    /**
+     * A member loses the header of an undecided entry, and only a former leader has another value for that slot. That
+     * value is void. Its time is below that of the slot before it, so no leader may recover it.
+     */
+    public static final class LostHeaderOverVoidValue
+    {
+        private LostHeaderOverVoidValue()
+        {
+        }
+
+        public static SimReport run(final long seed)
+        {
+            return cluster(seed, 3).play(run ->
+            {
+                final SimMember former = run.awaitLeader();
+                run.pass(SECOND);
+                run.connect(former, false);
+                final long voidThrough = run.propose(former, 4);
+                run.await("the leader steps down", () -> !former.leads());
+                final SimMember damaged = run.awaitLeader();
+                run.connect(damaged, false);
+                final long slot = run.propose(damaged, 2) - 1;
+                Violation.check(slot > 0 && slot <= voidThrough, "V2", "slot {} has no void value", slot);
+                run.await("the next leader steps down", () -> !damaged.leads());
+                // A member does not verify the records that it has just appended.
+                run.pass(SECOND);
+                final long position = damaged.disk.journal().mapped.positionOf(slot);
+                final String segment = damaged.disk.storage.namesEnding(".segment").get(0);
+                // One changed byte would be corrected.
+                for (int i = 0; i < RecordDescriptor.HEADER_LENGTH; i++)
+                {
+                    damaged.disk.storage.flip(segment, (int)position + i, 0xFF);
+                }
+                // The other two stay apart, so that they cannot elect a leader without the damaged member.
+                run.connect(damaged, true);
+                run.campaign(damaged);
+                run.awaitLeader();
+            });
+        }
+    }
+
     /** Of two voters, one removes the other, and loses power before its disk knows that this was decided. */
     public static final class RemovalBeforePowerLoss
     {

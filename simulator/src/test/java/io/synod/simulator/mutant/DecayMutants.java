@@ -9,8 +9,6 @@ final class DecayMutants
     static final List<Mutant> ALL = List.of(
         Mutant.of("A repair defers an acknowledgement although the gate is full", "Verify",
             "replica/LocalLog.java", "gate.makeRoom();", ""),
-        Mutant.of("A lost header is filled from an older chain", "damage 3",
-            "replica/Candidate.java", " || campaign.checkMixesChains()", ""),
         Mutant.of("A subscriber reads a short entry without verifying it", "D1", "journal/RecordVerifier.java",
             "            return matches(into);",
             "            return true;"),
