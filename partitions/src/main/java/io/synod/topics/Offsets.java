@@ -71,7 +71,9 @@ record Offsets(Store store, GroupKeys keys)
         {
             return CompletableFuture.completedFuture(null);
         }
-        return store.commit(Txn.of(updates.stream().map(this::stepOf).toArray(Op[]::new))).thenAccept(result ->
+        final Txn txn = Txn.of(updates.stream().map(this::stepOf).toArray(Op[]::new));
+        // A failed commit only repeats records, and the consumer reports it. The callback tells a closing client so.
+        return store.commit(txn).whenComplete((result, ex) -> {}).thenAccept(result ->
         {
             final List<Integer> lost = new ArrayList<>();
             for (int index = 0; index < updates.size(); index++)

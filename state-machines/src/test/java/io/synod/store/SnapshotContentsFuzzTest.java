@@ -17,6 +17,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
 import io.synod.StateMachineFault;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
 import io.synod.fuzz.FuzzTarget;
 import io.synod.fuzz.Messages;
 import io.synod.machine.AnswerCache;
@@ -166,7 +168,10 @@ class SnapshotContentsFuzzTest extends FuzzTarget
         }
         catch (final StateMachineFault fault)
         {
-            if (fault.getCause() != null && !(fault.getCause() instanceof IOException))
+            // A damaged name looks like a state machine that the code lacks.
+            final boolean isLeftOut = fault.getCause() instanceof SynodException refusal &&
+                refusal.reason() == Reason.INVALID_CONFIG;
+            if (fault.getCause() != null && !(fault.getCause() instanceof IOException) && !isLeftOut)
             {
                 throw new AssertionError("not a clear error", fault.getCause());
             }
