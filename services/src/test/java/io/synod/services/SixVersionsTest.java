@@ -105,7 +105,8 @@ class SixVersionsTest
     @Test
     void theBankGoesThroughAllVersionsUnderLoadAndEndsWithNoOldCode() throws Exception
     {
-        try (LocalCluster cluster = LocalCluster.builder(3).option("autoReplace", "true").stateMachine(code(1)).start())
+        try (LocalCluster cluster =
+            LocalCluster.builder(3).option("autoReplace", "true").stateMachineFactory(code(1)).start())
         {
             final SynodClient log = cluster.newClient();
             final Bank bank = ServiceClient.of(Bank.class, log).withTimeout(PATIENCE).blocking();
