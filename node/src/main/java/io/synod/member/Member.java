@@ -93,7 +93,7 @@ public final class Member implements AutoCloseable
             records.mainJournal();
         this.metrics = metrics;
         this.wiring = wiring;
-        waiters = new DecidedWaiters(this::decidedThrough, config.environment()::nanoTime);
+        waiters = new DecidedWaiters(this::decidedThrough, config.environment());
         metrics.links(wiring.streams().peers()::links);
         links = new AeronResponseLinks(wiring, config);
         life = journal.life();

@@ -122,7 +122,7 @@ class ReleasedCallsTest
             {
                 while (!last.isDone())
                 {
-                    Thread.yield();
+                    Thread.onSpinWait();
                 }
                 last = client.call(registry -> registry.register(visible("ann")));
             }

@@ -32,7 +32,7 @@ class UnnoticedChangesTest
     {
         while (!future.isDone())
         {
-            Thread.yield();
+            Thread.onSpinWait();
         }
     }
 

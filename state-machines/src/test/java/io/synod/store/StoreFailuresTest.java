@@ -63,7 +63,7 @@ final class StoreFailuresTest
             {
                 while (!last.isDone())
                 {
-                    Thread.yield();
+                    Thread.onSpinWait();
                 }
                 last = store.put(KEY, KEY);
             }

@@ -89,9 +89,9 @@ final class SubjectsWriterChecks
         assertEquals(NEXT, log.publish(next.unlessSubjectAfter(18)).get());
 
         assertEquals(IntStream.rangeClosed(1, NEXT).mapToObj(i -> i + " stock." + i % 3 + "=" + i).toList(),
-            read(handler -> log.listen(Start.sequence(1), Codec.utf8(), handler::accept)));
+            read(handler -> log.listen(Start.sequence(1), Codec.utf8(), handler)));
         assertEquals(List.of("13 stock.1=13", "16 stock.1=16", "19 stock.1=19"),
-            read(handler -> log.filter("stock.1").listen("billing", Start.sequence(1), Codec.utf8(), handler::accept)));
+            read(handler -> log.filter("stock.1").listen("billing", Start.sequence(1), Codec.utf8(), handler)));
     }
 
     private static List<String> read(final Function<Consumer<Message<String>>, Listener> listen)

@@ -83,7 +83,9 @@ final class UnwantedRequestsTest
         {
             request.putInt(partition).putInt(0);
         }
-        assertCloses(request.array());
+        final byte[] bytes = new byte[request.capacity()];
+        request.get(0, bytes);
+        assertCloses(bytes);
     }
 
     @Test
