@@ -86,8 +86,8 @@ class BatchCommandsTest
     {
         assertTail("", 1, 62);
         assertTail(" --from 20 --limit 3", 20, 22);
-        assertTail(" --name audit --limit 5", 1, 5);
-        assertTail(" --name audit --limit 5", 6, 10);
+        assertTail(" --name audit --move --limit 5", 1, 5);
+        assertTail(" --name audit --move --limit 5", 6, 10);
     }
 
     @Test

@@ -94,7 +94,7 @@ final class DamagedTopicsTest
         final String next = "synod group reset orders billing --to-unread";
         expect(1, "group show orders billing --json", "\"next\":null,\"newest\":4,\"lag\":null", next);
         expect(1, "topic consume orders --group billing", next);
-        expect(0, "group reset orders billing --to-unread", "moved in partitions [1]", "1 - oldest 4 4");
+        expect(0, "group reset orders billing --to-unread", "moved in partitions [1]", "1 - 1 4 4");
         expect(0, "topic drop orders");
     }
 

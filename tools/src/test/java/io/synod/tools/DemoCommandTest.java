@@ -39,7 +39,7 @@ final class DemoCommandTest
     void threeMembersAgreeThoughTheLeaderIsKilled() throws IOException, InterruptedException
     {
         final Path lines = directory.resolve("lines");
-        Files.write(lines, IntStream.rangeClosed(1, LINES).mapToObj(i -> i % 10 == 0 ? "" : "line " + i).toList(),
+        Files.write(lines, IntStream.rangeClosed(1, LINES).mapToObj(i -> i % 10 == 5 ? "" : "line " + i).toList(),
             StandardCharsets.UTF_8);
         try (Processes processes = new Processes(directory))
         {
