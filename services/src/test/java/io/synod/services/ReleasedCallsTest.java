@@ -15,6 +15,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
+import org.agrona.concurrent.YieldingIdleStrategy;
 import org.junit.jupiter.api.Test;
 
 import io.synod.SynodException;
@@ -122,7 +123,7 @@ class ReleasedCallsTest
             {
                 while (!last.isDone())
                 {
-                    Thread.onSpinWait();
+                    YieldingIdleStrategy.INSTANCE.idle();
                 }
                 last = client.call(registry -> registry.register(visible("ann")));
             }

@@ -6,6 +6,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
+import org.agrona.concurrent.YieldingIdleStrategy;
 import org.junit.jupiter.api.Test;
 
 import io.synod.SynodException;
@@ -63,7 +64,7 @@ final class StoreFailuresTest
             {
                 while (!last.isDone())
                 {
-                    Thread.onSpinWait();
+                    YieldingIdleStrategy.INSTANCE.idle();
                 }
                 last = store.put(KEY, KEY);
             }
