@@ -40,34 +40,34 @@
 
     <modules>
         <module>api</module>
-        <module>testkit</module>
+        <module>testing/testkit</module>
         <module>codecs</module>
         <module>paxos-core</module>
         <module>log-store</module>
         <module>transport-aeron</module>
         <module>transport-aeron/relocated</module>
         <module>node</module>
-        <module>simulator</module>
-        <module>state-machines</module>
-        <module>partitions</module>
-        <module>services</module>
+        <module>testing/simulator</module>
+        <module>libraries/state-machines</module>
+        <module>libraries/partitions</module>
+        <module>libraries/services</module>
         <module>jmh-bench</module>
         <module>tools</module>
         <module>gateways/connections</module>
         <module>gateways/etcd</module>
         <module>gateways/zookeeper</module>
         <module>gateways/kafka</module>
-        <module>tools/packages</module>
+        <module>dist/packages</module>
         <module>integrations/jdbc</module>
         <module>integrations/micrometer</module>
         <module>integrations/spring-boot</module>
         <module>integrations/spring-boot-3</module>
         <module>integrations/xa</module>
-        <module>state-machines/examples/rocksdb</module>
-        <module>tools/manual</module>
-        <module>tools/bom</module>
-        <module>tools/consumer</module>
-        <module>tools/soak</module>
+        <module>libraries/state-machines/examples/rocksdb</module>
+        <module>testing/manual</module>
+        <module>dist/bom</module>
+        <module>testing/consumer</module>
+        <module>testing/soak</module>
     </modules>
 
     <properties>

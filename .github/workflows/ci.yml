@@ -33,7 +33,7 @@ jobs:
       - if: runner.os != 'Windows'
         run: ./mvnw --batch-mode --no-transfer-progress -DskipTests package
       - shell: bash
-        run: tools/systems/check here
+        run: testing/systems/check here
   release:
     # What the tests do not make: Javadoc, jars of sources and the lists of what each artifact brings along. No test is
     # called "none", but projects outside of the checkout are built with all that, by Gradle too. The image has

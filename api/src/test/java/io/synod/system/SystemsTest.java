@@ -19,7 +19,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What can be tested on any system. {@code tools/systems/check} runs the other systems. */
+/** What can be tested on any system. {@code testing/systems/check} runs the other systems. */
 class SystemsTest
 {
     @TempDir

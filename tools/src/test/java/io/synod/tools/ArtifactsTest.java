@@ -40,8 +40,8 @@ final class ArtifactsTest
             }
         }
         assertEquals(published,
-            find("<artifactId>(synod-.*)</artifactId>\\s*<version>.\\{project", "tools/bom/pom.xml").stream()
-                .collect(Collectors.toCollection(TreeSet::new)), "change tools/bom/pom.xml");
+            find("<artifactId>(synod-.*)</artifactId>\\s*<version>.\\{project", "dist/bom/pom.xml").stream()
+                .collect(Collectors.toCollection(TreeSet::new)), "change dist/bom/pom.xml");
     }
 
     @Test

@@ -48,8 +48,8 @@ final class MarkdownLinksTest
     void thePackagedPagesLinkOnlyToPackagedFiles() throws IOException
     {
         final Matcher includes = Pattern.compile("<fileset dir=\"\\.\\./\\.\\.\" includes=\"([^\"]*)\"")
-            .matcher(Files.readString(ROOT.resolve("tools/packages/pom.xml")));
-        assertTrue(includes.find(), "tools/packages/pom.xml copies nothing from the root");
+            .matcher(Files.readString(ROOT.resolve("dist/packages/pom.xml")));
+        assertTrue(includes.find(), "dist/packages/pom.xml copies nothing from the root");
         final PathMatcher glob = FileSystems.getDefault().getPathMatcher("glob:{" + includes.group(1) + "}");
         final Predicate<String> isPackaged = path -> glob.matches(Path.of(path));
 
@@ -61,7 +61,7 @@ final class MarkdownLinksTest
     @Test
     void everyPageThatSourcesScriptsAndPackagesNameExists() throws IOException
     {
-        final String manPage = "tools/packages/src/synod.1";
+        final String manPage = "dist/packages/src/synod.1";
         final SourceFile man = SourceFile.of(manPage, Files.readString(ROOT.resolve(manPage)));
         assertNone(Stream.concat(FILES.stream(), Stream.of(man))
             .filter(file -> !MarkdownLinks.isPage(file) && !file.isTest()).map(LINKS::brokenNames));

@@ -32,7 +32,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 @Tag("slow")
 final class MonitoringTest
 {
-    private static final Path FILES = SourceTree.root().resolve("tools/monitoring");
+    private static final Path FILES = SourceTree.root().resolve("dist/monitoring");
     private static final Path ALERTS = FILES.resolve("prometheus-alerts.yml");
     private static final Path TESTS = FILES.resolve("prometheus-alerts-test.yml");
 

@@ -25,7 +25,7 @@ final class ReleasedBuild
     {
         final Path home = Path.of("target/releases", release).toAbsolutePath();
         final Path log = directory.resolve("build");
-        final int exitCode = new ProcessBuilder("soak/build-release", home.toString(), release, "tools")
+        final int exitCode = new ProcessBuilder("../testing/soak/build-release", home.toString(), release, "tools")
             .redirectErrorStream(true).redirectOutput(log.toFile()).start().waitFor();
         assertEquals(0, exitCode, Files.readString(log));
         return home.resolve("tools/target/synod.jar").toString();

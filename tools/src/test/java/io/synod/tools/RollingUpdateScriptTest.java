@@ -24,7 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Timeout(value = 1, threadMode = Timeout.ThreadMode.SEPARATE_THREAD, unit = TimeUnit.MINUTES)
 final class RollingUpdateScriptTest
 {
-    private static final Path FILES = SourceTree.root().resolve("tools/kubernetes");
+    private static final Path FILES = SourceTree.root().resolve("dist/kubernetes");
 
     /** The file named N holds the pods after N evictions. */
     private static final String KUBECTL = """

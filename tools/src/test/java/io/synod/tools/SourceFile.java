@@ -51,7 +51,7 @@ record SourceFile(String path, String text, String code)
     /** The directory of the module whose jar or tests contain a Java file. */
     String module()
     {
-        return path.contains(DOUBLES) ? "simulator" : path.substring(0, path.indexOf("/src/"));
+        return path.contains(DOUBLES) ? "testing/simulator" : path.substring(0, path.indexOf("/src/"));
     }
 
     String fileName()

@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.soak.cluster;
+
+import java.io.File;
+import java.io.IOException;
+import java.lang.module.ModuleDescriptor.Version;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * One version of Synod, copied from a built checkout into the directory layout of the release packages. Because it is a
+ * copy, its {@code synod} command never starts a build, and a build in the checkout does not disturb a run.
+ */
+public final class Installation
+{
+    private static final String SMALL_JVM =
+        "-Xmx256m -Xmn16m -XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=1";
+
+    private final Path home;
+    private final String version;
+    /** This module's classes, and the libraries that its service needs besides {@code synod.jar}. */
+    private final String serviceClassPath;
+
+    private Installation(final Path home) throws IOException
+    {
+        this.home = home;
+        version = find(home.resolve("clients"), "synod-api-.*").get(0).getFileName().toString()
+            .replaceAll("synod-api-|-SNAPSHOT|\\.jar", "");
+        // Even a member without services loads this module's kind, and so needs some version of their jar.
+        final Stream<Path> services =
+            isAtLeast("0.3.0") ? find(home.resolve("clients"), "synod-services-.*").stream() : Stream.empty();
+        serviceClassPath = Stream.concat(services.map(Path::toString),
+            Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+                .filter(entry -> entry.matches(".*(soak/target/classes|/synod-services-[^/]*|/jackson-[^/]*)")))
+            .collect(Collectors.joining(File.pathSeparator));
+    }
+
+    /** Installs a checkout whose jars are built. */
+    public static Installation of(final Path checkout, final Path home) throws IOException
+    {
+        final Path libraries = Files.createDirectories(home.resolve("lib/lib"));
+        final Path clients = Files.createDirectories(home.resolve("clients"));
+        Files.copy(checkout.resolve("synod"), home.resolve("synod"), StandardCopyOption.COPY_ATTRIBUTES);
+        copy(checkout.resolve("tools/target"), "synod\\.jar", home.resolve("lib"));
+        copy(checkout.resolve("config"), "jvm\\.flags", home.resolve("lib"));
+        for (final String gateway : List.of("etcd", "zookeeper", "kafka"))
+        {
+            final Path target = checkout.resolve("gateways/" + gateway + "/target");
+            copy(target, "synod-" + gateway + "\\.jar", home.resolve("lib"));
+            copy(target.resolve("lib"), ".*\\.jar", libraries);
+        }
+        copy(checkout.resolve("tools/target/lib"), "(synod|aeron|agrona)-.*\\.jar", clients);
+        for (final String integration : List.of("jdbc", "xa"))
+        {
+            copy(checkout.resolve("integrations/" + integration + "/target"), "synod-.*(SNAPSHOT|\\d)\\.jar", clients);
+        }
+        if (Files.isDirectory(checkout.resolve("services")))
+        {
+            copy(checkout.resolve("services/target"), "synod-.*(SNAPSHOT|\\d)\\.jar", clients);
+        }
+        return new Installation(home);
+    }
+
+    private static void copy(final Path from, final String names, final Path to) throws IOException
+    {
+        for (final Path file : find(from, names))
+        {
+            Files.copy(file, to.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+        }
+    }
+
+    private static List<Path> find(final Path directory, final String names) throws IOException
+    {
+        try (Stream<Path> files = Files.isDirectory(directory) ? Files.list(directory) : Stream.empty())
+        {
+            final List<Path> found = files.filter(file -> file.getFileName().toString().matches(names)).toList();
+            if (found.isEmpty())
+            {
+                throw new IOException(directory + " has no jars: run './mvnw -DskipTests package' in that checkout");
+            }
+            return found;
+        }
+    }
+
+    /** Builds a release from the Git history, unless an earlier run has done so. The empty version is the last one. */
+    public static Path buildRelease(final Path checkout, final String version, final Shell shell) throws IOException
+    {
+        final List<String> releases = Files.readAllLines(checkout.resolve("testing/soak/releases.txt"));
+        final String chosen = version.isEmpty() ? releases.get(releases.size() - 1).split(" ", 2)[0] : version;
+        final Path sources = checkout.resolve("testing/soak/target/releases/" + chosen);
+        shell.print("building release " + chosen + ", unless it is built");
+        shell.require(checkout.resolve("testing/soak/build-release").toString(), sources.toString(), chosen);
+        return sources;
+    }
+
+    /** The release, or for a snapshot the release that it will become. */
+    public String version()
+    {
+        return version;
+    }
+
+    public boolean isAtLeast(final String release)
+    {
+        return Version.parse(version).compareTo(Version.parse(release)) >= 0;
+    }
+
+    /** The jars that an application needs. */
+    public String clientClassPath()
+    {
+        return home.resolve("clients") + File.separator + "*";
+    }
+
+    ProcessBuilder synod(final List<String> arguments)
+    {
+        final ProcessBuilder builder = new ProcessBuilder(home.resolve("synod").toString());
+        builder.command().addAll(arguments);
+        builder.environment().put("SYNOD_JAVA_OPTS", SMALL_JVM);
+        builder.environment().put("SYNOD_CLASSPATH", serviceClassPath);
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        return builder;
+    }
+}
