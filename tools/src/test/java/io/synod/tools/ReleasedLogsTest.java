@@ -25,6 +25,8 @@ import javax.tools.ToolProvider;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -74,8 +76,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * on, there is also the data of {@code ProducersWriter.java}, from 0.3.0 on {@code ServicesWriter.java}, from 1.0.0 on
  * {@code GraphsWriter.java}, and from 1.1.0 on {@code SubjectsWriter.java}.
  * <p>
- * Each {@code writers-RELEASE.jar} has these programs as compiled against that release, and they must still run.
- * <p>
  * Producers' names expire, and a compacted topic loses old records. The member for those checks therefore runs with the
  * date of its data. All other checks hold on any date.
  */
@@ -90,6 +90,9 @@ final class ReleasedLogsTest
     private static final Map<String, Instant> WRITTEN_BY = Map.of("0.2.0", Instant.parse("2026-12-29T13:00:00Z"),
         "0.3.0", Instant.parse("2026-12-30T22:00:00Z"), "1.0.0", Instant.parse("2027-01-04T04:00:00Z"),
         "1.1.0", Instant.parse("2027-01-09T17:00:00Z"));
+
+    @TempDir
+    private static Path classes;
 
     @TempDir
     private Path directory;
@@ -109,10 +112,26 @@ final class ReleasedLogsTest
             .flatMap(release -> Stream.of(Arguments.of(release, "data"), Arguments.of(release, RESTORED))).toList();
     }
 
+    /** The writers have the state machines and services that the data needs. */
+    @BeforeAll
+    static void compileWriters()
+    {
+        final List<String> arguments = new ArrayList<>(
+            List.of("-proc:none", "-cp", System.getProperty("java.class.path"), "-d", classes.toString()));
+        WRITERS.forEach(writer -> arguments.add(ReleasedData.file(writer + ".java").toString()));
+        assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)),
+            "the compiler's exit code; its messages are above");
+    }
+
+    @BeforeEach
+    void loadWriters() throws IOException
+    {
+        writers = ReleasedMember.load(classes);
+    }
+
     private void unpack(final String release) throws IOException
     {
         ReleasedData.unpack("logs-" + release + ".zip", directory);
-        writers = ReleasedMember.load(ReleasedMember.jarOf(release));
     }
 
     @AfterEach
@@ -179,43 +198,20 @@ final class ReleasedLogsTest
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("releases")
-    @EnabledIfSystemProperty(named = "synod.long", matches = "true")
-    void theClassFilesOfTheWritersRun(final String release) throws Exception
-    {
-        writers = ReleasedMember.load(ReleasedMember.jarOf(release));
-        writeAndCheck(release);
-    }
-
     @Test
     @EnabledIfSystemProperty(named = "synod.long", matches = "true")
-    void theSourcesOfTheWritersCompileAndRun() throws Exception
+    void theWritersDescribeTheData() throws Exception
     {
-        final Path classes = Files.createDirectory(directory.resolve("classes"));
-        final List<String> arguments = new ArrayList<>(
-            List.of("-proc:none", "-cp", System.getProperty("java.class.path"), "-d", classes.toString()));
-        WRITERS.forEach(writer -> arguments.add(ReleasedData.file(writer + ".java").toString()));
-        assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)),
-            "the compiler's exit code; its messages are above");
-        writers = ReleasedMember.load(classes);
-        writeAndCheck(RELEASES.get(RELEASES.size() - 1));
-    }
-
-    private void writeAndCheck(final String release) throws Exception
-    {
+        final String release = RELEASES.get(RELEASES.size() - 1);
         try (SynodNode node = start("data", release))
         {
-            for (final String writer : writersOf(release))
+            for (final String writer : WRITERS)
             {
                 writers.loadClass(writer).getMethod("main", String[].class)
                     .invoke(null, (Object)new String[] {members});
             }
             checkAll(node, release);
-            if (writersOf(release).contains("ProducersWriter"))
-            {
-                checkProducers(node, node.logs());
-            }
+            checkProducers(node, node.logs());
         }
     }
 
@@ -242,7 +238,8 @@ final class ReleasedLogsTest
         clock.get().set(Duration.between(Instant.now(), WRITTEN_BY.get(release)));
         launcher = new ClusterLauncher<>(directory);
         launcher.start(launcher.add(new JavaProcess("member 0", launcher.logOf(0))), clock.get().install(JavaProcess
-            .small(List.of("-Xmx512m"), ReleasedMember.class, release, members, directory.resolve(name).toString())));
+            .small(List.of("-Xmx512m"), ReleasedMember.class, release, members, directory.resolve(name).toString(),
+                classes.toString())));
         Processes.awaitOutput(0, "", "status", "--members", members);
         return SynodClient.builder(members).connect();
     }

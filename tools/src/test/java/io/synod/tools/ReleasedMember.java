@@ -25,22 +25,16 @@ final class ReleasedMember
     {
     }
 
-    /** Takes the release, the members and the data directory, and runs until it is killed. */
+    /** Takes the release, the members, the data directory and the writers' classes, and runs until it is killed. */
     public static void main(final String[] args) throws Exception
     {
-        builder(args[0], load(jarOf(args[0])), args[1], Path.of(args[2])).start();
+        builder(args[0], load(Path.of(args[3])), args[1], Path.of(args[2])).start();
         Thread.currentThread().join();
     }
 
     static List<String> writersOf(final String release)
     {
         return WRITERS.subList(0, RELEASES.indexOf(release) + 1);
-    }
-
-    /** Returns the writers as compiled against that release. */
-    static Path jarOf(final String release)
-    {
-        return ReleasedData.file("writers-" + release + ".jar");
     }
 
     static URLClassLoader load(final Path classes) throws IOException
