@@ -64,6 +64,7 @@
         <module>integrations/spring-boot-3</module>
         <module>integrations/xa</module>
         <module>libraries/state-machines/examples/rocksdb</module>
+        <module>testing/rules</module>
         <module>testing/manual</module>
         <module>dist/bom</module>
         <module>testing/consumer</module>

@@ -177,7 +177,7 @@
                             <target xmlns:if="ant:if">
                                 <exec executable="${java.home}/bin/java" dir="../.." failonerror="true"
                                       taskname="quick tier" if:true="${synod.quick}">
-                                    <arg line="tools/src/test/java/io/synod/tools/TestReports.java slow ."/>
+                                    <arg line="testing/rules/src/test/java/io/synod/rules/TestReports.java slow ."/>
                                     <arg value="${maven.build.timestamp}"/>
                                 </exec>
                             </target>
