@@ -130,8 +130,8 @@
         <synod.linkTransport>-linkoffline ../synod-transport-aeron '${maven.multiModuleProjectDirectory}/transport-aeron/target/reports/apidocs'</synod.linkTransport>
         <synod.linkNode>-linkoffline ../synod-node '${maven.multiModuleProjectDirectory}/node/target/reports/apidocs'</synod.linkNode>
 
-        <synod.linkMachines>-linkoffline ../synod-state-machines '${maven.multiModuleProjectDirectory}/state-machines/target/reports/apidocs'</synod.linkMachines>
-        <synod.linkPartitions>-linkoffline ../synod-partitions '${maven.multiModuleProjectDirectory}/partitions/target/reports/apidocs'</synod.linkPartitions>
+        <synod.linkMachines>-linkoffline ../synod-state-machines '${maven.multiModuleProjectDirectory}/libraries/state-machines/target/reports/apidocs'</synod.linkMachines>
+        <synod.linkPartitions>-linkoffline ../synod-partitions '${maven.multiModuleProjectDirectory}/libraries/partitions/target/reports/apidocs'</synod.linkPartitions>
         <!-- Directories of main sources besides src/main/java, for Javadoc, separated by colons. -->
         <synod.otherSources/>
         <!-- Modules without public classes set this to "package": Maven Central wants a jar of Javadoc of them too. -->

@@ -10,7 +10,7 @@
         <relativePath>../../pom.xml</relativePath>
     </parent>
     <artifactId>synod-partitions</artifactId>
-    <name>Synod: partitions</name>
+    <name>Synod: libraries/partitions</name>
     <description>On Synod's named logs: topics, consumer groups, and transactions across logs</description>
 
     <properties>

@@ -10,7 +10,7 @@
         <relativePath>../../pom.xml</relativePath>
     </parent>
     <artifactId>synod-services</artifactId>
-    <name>Synod: services</name>
+    <name>Synod: libraries/services</name>
     <description>On Synod: replicated services as plain Java classes, with typed calls, timers and events</description>
 
     <properties>

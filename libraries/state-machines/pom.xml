@@ -10,7 +10,7 @@
         <relativePath>../../pom.xml</relativePath>
     </parent>
     <artifactId>synod-state-machines</artifactId>
-    <name>Synod: state-machines</name>
+    <name>Synod: libraries/state-machines</name>
     <description>On Synod: a store with transactions, watches and leases; locks, leader elections and other recipes; several state machines on one log</description>
 
     <properties>

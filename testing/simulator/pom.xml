@@ -10,7 +10,7 @@
         <relativePath>../../pom.xml</relativePath>
     </parent>
     <artifactId>synod-simulator</artifactId>
-    <name>Synod: simulator</name>
+    <name>Synod: testing/simulator</name>
     <description>Tests of programs and state machines on Synod: a cluster in virtual time with faults, a cluster of processes, and checkers of linearizability and serializability</description>
 
     <properties>

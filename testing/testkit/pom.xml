@@ -10,7 +10,7 @@
         <relativePath>../../pom.xml</relativePath>
     </parent>
     <artifactId>synod-testkit</artifactId>
-    <name>Synod: testkit</name>
+    <name>Synod: testing/testkit</name>
     <description>Internal: starts child JVMs and finds free ports, for the simulator, the demo and the benchmarks</description>
 
     <properties>

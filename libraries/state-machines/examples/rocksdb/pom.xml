@@ -10,7 +10,7 @@
         <relativePath>../../../../pom.xml</relativePath>
     </parent>
     <artifactId>synod-example-rocksdb</artifactId>
-    <name>Synod: state-machines/examples/rocksdb</name>
+    <name>Synod: libraries/state-machines/examples/rocksdb</name>
     <description>An example of a state machine that keeps its state in RocksDB</description>
 
     <properties>

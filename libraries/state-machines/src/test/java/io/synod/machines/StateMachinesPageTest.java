@@ -95,7 +95,8 @@ class StateMachinesPageTest
     void whatALargeTableNeedsIsSaidEverywhere() throws IOException
     {
         final List<String> needs = new ArrayList<>(
-            findAll(Pattern.compile("<chronicle.map.version>([^<]*)"), 1, Files.readString(Path.of("..", "..", "pom.xml"))));
+            findAll(Pattern.compile("<chronicle.map.version>([^<]*)"), 1,
+            Files.readString(Path.of("..", "..", "pom.xml"))));
         needs.addAll(findAll(Pattern.compile("--add-opens [^ <$]+"), 0, Files.readString(Path.of("pom.xml"))));
         assertEquals(6, needs.size(), needs::toString);
         for (final Path told : List.of(ADVANCED, Path.of("src/main/java/io/synod/map/MapMachine.java")))

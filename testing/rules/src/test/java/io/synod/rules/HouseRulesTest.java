@@ -19,7 +19,7 @@ class HouseRulesTest
 {
     private static final String HEADER = "// SPDX-License-Identifier: Apache-2.0\n";
     private static final String CORE = "paxos-core/src/main/java/io/synod/role/Acceptor.java";
-    private static final String TEST = "simulator/src/test/java/io/synod/simulator/SomeTest.java";
+    private static final String TEST = "testing/simulator/src/test/java/io/synod/simulator/SomeTest.java";
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
@@ -188,7 +188,7 @@ class HouseRulesTest
         final String imports = "import io.synod.hidden.Some; import io.synod.support.Some; import io.synod.spi.Some; " +
             "import io.synod.open.Some; import io.synod.own.Some; import io.synod.Listed; import io.synod.Marked; " +
             "import io.synod.codecs.Generated;";
-        for (final String module : List.of("state-machines", "partitions", "services", "gateways/x", "integrations/x"))
+        for (final String module : List.of("libraries/x", "gateways/x", "integrations/x"))
         {
             assertEquals(
                 Stream.of("hidden.Some", "Marked", "codecs.Generated")
@@ -197,7 +197,7 @@ class HouseRulesTest
         }
         assertEquals(List.of(), layerFindings(inModule("gateways/x", "x.command", imports)));
         assertEquals(List.of(), layerFindings(inModule("tools", "tools", imports)));
-        assertEquals(4, layerFindings(inModule("services", "command", imports)).size());
+        assertEquals(4, layerFindings(inModule("libraries/services", "command", imports)).size());
     }
 
     @Test
@@ -205,10 +205,10 @@ class HouseRulesTest
     {
         assertEquals(
             Stream.of("Open.hiddenHook", "Open.hiddenHook", "Open.peek")
-            .map(method -> "services uses the log's internal " + method).toList(),
+            .map(method -> "libraries/services uses the log's internal " + method).toList(),
             layerFindings(
-            inModule("services", "a", "a.listedHook(); a.hiddenHook(); f(a::hiddenHook); queue.peek();"),
-            inModule("services", "b", "Open a; a.peek(); a.plainMethod();")));
+            inModule("libraries/services", "a", "a.listedHook(); a.hiddenHook(); f(a::hiddenHook); queue.peek();"),
+            inModule("libraries/services", "b", "Open a; a.peek(); a.plainMethod();")));
     }
 
     @Test
@@ -219,9 +219,11 @@ class HouseRulesTest
         final List<String> good = List.of("cannot store it", "of a topic. Then", "synod topic alter", "io.synod.");
         final String strings = Stream.concat(bad.stream(), good.stream()).collect(Collectors.joining("\", \""));
         final List<Finding> findings = NameRules.check(List.of(
-            inModule("partitions", "topics", "String KIND = \"atomic-target\"; options.property(BigHelper.KEY);"),
-            inModule("state-machines", "store", "implements MachineKind { String NAME = \"store\"; }"),
-            SourceFile.of("partitions/src/main/java/io/synod/topics/BigHelper.java",
+            inModule("libraries/partitions", "topics",
+            "String KIND = \"atomic-target\"; options.property(BigHelper.KEY);"),
+            inModule("libraries/state-machines", "store",
+            "implements MachineKind { String NAME = \"store\"; }"),
+            SourceFile.of("libraries/partitions/src/main/java/io/synod/topics/BigHelper.java",
             "package io.synod.topics;\npublic class BigHelper { String KEY = \"atomic.appender\"; }"),
             SourceFile.of("api/src/main/java/io/synod/spi/ReservedProperties.java",
             "package io.synod.spi;\nString A = \"topic.\"; String B = \"outbox\";"),

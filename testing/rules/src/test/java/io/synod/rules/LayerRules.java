@@ -23,8 +23,7 @@ final class LayerRules
     private static final Set<String> SERVER_MODULES = Set.of("node", "log-store");
     private static final Set<String> LOG =
         Set.of("api", "codecs", "paxos-core", "log-store", "transport-aeron", "node");
-    private static final Pattern ABOVE_LOG =
-        Pattern.compile("(state-machines|partitions|services|gateways|integrations)(/.+)?");
+    private static final Pattern ABOVE_LOG = Pattern.compile("(libraries|gateways|integrations)/.+");
     private static final String SPI = "io.synod.spi";
     private static final Set<String> SPI_PACKAGES = Set.of(SPI, "io.synod.support", "io.synod.system");
     /** How the SPI's package-info names a type or a method of another package that belongs to the SPI. */

@@ -77,7 +77,7 @@ final class NameRules
         for (final SourceFile file : files)
         {
             names.add(file.packageName());
-            names.add("synod-" + file.module().replace("gateways/", "gateway-").replace("integrations/", ""));
+            names.add("synod-" + file.module().replace("gateways/", "gateway-").replaceFirst(".*/", ""));
             if (SEVERAL_WORDS.matcher(simpleName(file)).matches() && file.code().contains("\npublic "))
             {
                 names.add(simpleName(file));

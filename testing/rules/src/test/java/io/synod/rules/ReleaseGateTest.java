@@ -191,10 +191,10 @@ final class ReleaseGateTest
 
         assertPrinted("pom.xml");
         assertPrinted("paxos-core/src/main/.*");
-        assertPrinted("testkit/src/main/.*");
+        assertPrinted("testing/testkit/src/main/.*");
         assertPrinted("gateways/kafka/src/test/resources/.*");
         assertEquals(List.of(), output.lines()
-            .filter(file -> file.matches(".*[.]md|node/src/test/.*|simulator/src/test/.*Mutants[.]java")).toList());
+            .filter(file -> file.matches(".*[.]md|node/src/test/.*|testing/.*Mutants[.]java")).toList());
     }
 
     @Test

@@ -26,8 +26,8 @@ public final class TestReports
 {
     /** Well above the 3 s from which a class is tagged, so that a busy machine names few classes. */
     private static final int SLOW_SECONDS = 8;
-    /** Of {@code gateways/etcd/target/surefire-reports/TEST-Name.xml}. */
-    private static final int MAX_DEPTH = 5;
+    /** Of {@code libraries/state-machines/examples/rocksdb/target/surefire-reports/TEST-Name.xml}. */
+    private static final int MAX_DEPTH = 7;
     private static final Pattern SUITE = Pattern.compile("<testsuite [^>]*\\bname=\"([^\"]+)\" time=\"([0-9.]+)\"");
     private static final Pattern NEED =
         Pattern.compile("<skipped[^\\n]*?Assumption failed: (needs [^\\n\"]*?)(?:]]>|[\\n\"])");

@@ -39,6 +39,8 @@ class TidyTest
     void readsTheWholeRepository()
     {
         assertTrue(FILES.stream().anyMatch(SourceFile::isCoreMain), "no file of the core was read");
+        assertTrue(FILES.stream().filter(SourceFile::isMain).filter(LayerRules::isAboveLog)
+            .anyMatch(file -> file.packageName().equals("io.synod.store")), "no library counts as above the log");
         assertTrue(FILES.stream().anyMatch(SourceFile::isTest), "no test was read");
         assertTrue(FILES.stream().anyMatch(file -> file.path().equals("mvnw")), "no script was read");
     }
