@@ -73,7 +73,6 @@ final class Access implements ServerInterceptor
     }
 
     private final Store store;
-    private final ClusterView cluster;
     private final LeaderWatch leader;
     private final boolean usesCertificates;
     private final boolean needsLogin;
@@ -89,7 +88,6 @@ final class Access implements ServerInterceptor
      */
     Access(
         final Store store,
-        final ClusterView cluster,
         final LeaderWatch leader,
         final boolean usesCertificates,
         final boolean needsLogin)
@@ -97,7 +95,6 @@ final class Access implements ServerInterceptor
         this.needsLogin = needsLogin;
         this.leader = leader;
         this.store = store;
-        this.cluster = cluster;
         this.usesCertificates = usesCertificates;
     }
 
@@ -306,7 +303,7 @@ final class Access implements ServerInterceptor
             {
                 return CompletableFuture.completedFuture(next);
             }
-            return checkMembers(now).thenCompose(checked -> store.replaceUsers(next.toBytes())).thenCompose(isDone ->
+            return store.replaceUsers(next.toBytes()).thenCompose(isDone ->
                 !isDone ? change(caller, change) : next.isEnabled && !now.users().isEnabled ?
                     CompletableFuture.supplyAsync(() -> next,
                         CompletableFuture.delayedExecutor(CACHE_MS, TimeUnit.MILLISECONDS)) :
@@ -339,20 +336,6 @@ final class Access implements ServerInterceptor
         return next == users ? CompletableFuture.completedFuture(null) : store.replaceUsers(next.toBytes())
             .thenCompose(isDone -> users()).thenCompose(now -> now.isEnabled ? publishKey(now) :
                 CompletableFuture.completedFuture(null));
-    }
-
-    /** Rejects the creation of the first user or role unless all members run a release that can store it. */
-    private CompletableFuture<Void> checkMembers(final CachedUsers now)
-    {
-        return now.users().toBytes().length > 0 ? CompletableFuture.completedFuture(null) :
-            cluster.isUpToDate().thenAccept(isUpToDate ->
-            {
-                if (!isUpToDate)
-                {
-                    throw Status.UNAVAILABLE.withDescription("synod: to add the first user or role, all " +
-                        "members must run release 0.0.3 or later").asRuntimeException();
-                }
-            });
     }
 
     /**

@@ -2,13 +2,9 @@
 package io.synod.etcd;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-
-import io.grpc.Status;
 
 import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin;
@@ -26,9 +22,6 @@ public final class ClusterView
     /** How long the leader's status is cached. Some clients request it with every call. */
     private static final long STATUS_CACHE_NS = 2_000_000_000L;
     private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(5);
-    /** The feature level of release 0.0.3. */
-    private static final int USERS_SINCE_LEVEL = 2;
-    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(2);
     /**
      * The timeout of a request for the leader's status. A live leader responds much sooner, so clients wait this long
      * only if there is no leader.
@@ -176,30 +169,6 @@ public final class ClusterView
             statusQuery = withAdmin(this::findLeader);
         }
         return statusQuery;
-    }
-
-    /** Whether all members support users and large values. Fails with {@code UNAVAILABLE} if that is unknown. */
-    CompletableFuture<Boolean> isUpToDate()
-    {
-        return config == null ? CompletableFuture.completedFuture(false) : withAdmin(admin ->
-            isUpToDate(admin.status(STATUS_TIMEOUT).stream().map(ClusterAdmin.Answer::status).toList()));
-    }
-
-    /** A member that has not responded has a null status. Members before 1.0.0 report no feature level. */
-    static boolean isUpToDate(final List<MemberStatus> statuses)
-    {
-        final List<MemberStatus> known = statuses.stream().filter(Objects::nonNull).toList();
-        if (known.stream().anyMatch(status -> status.featureLevel >= USERS_SINCE_LEVEL))
-        {
-            return true;
-        }
-        final boolean hasOldMember = known.stream().anyMatch(status -> status.release.isEmpty());
-        if (!hasOldMember && known.size() < statuses.size())
-        {
-            throw Status.UNAVAILABLE.withDescription("synod: this request needs release 0.0.3 or later on all " +
-                "members, and one has not responded").asRuntimeException();
-        }
-        return !hasOldMember;
     }
 
     /** Transfers leadership, if the responding member is the leader. Completes when the target leads. */

@@ -89,14 +89,14 @@ public final class EtcdGateway implements AutoCloseable
         store = Store.on(loopLog == null ? log : loopLog);
         final Headers headers = new Headers(cluster, store);
         final LeaderWatch leader = new LeaderWatch(store, cluster, waitingCalls);
-        access = new Access(store, cluster, leader, config.tls != null && config.tls.needsClients(), needsLogin);
+        access = new Access(store, leader, config.tls != null && config.tls.needsClients(), needsLogin);
         passwords = new Passwords(config.passwordCost, Passwords.newThread());
         queue = new LockQueue(store, access);
         watches = new WatchService(store, leader, access, headers);
         members = new ClusterService(cluster, access, headers);
         final RequireLeader rule = new RequireLeader(cluster);
         services = Stream.of(new LeaseService(store.leaseTable(), access, headers).definition(),
-            new KvService(store, new LongValues(store, cluster), access, headers).bindService(),
+            new KvService(store, new LongValues(store), access, headers).bindService(),
             watches.bindService(), members.bindService(),
             new LockService(queue, headers).bindService(), new ElectionService(queue, headers).bindService(),
             new MaintenanceService(log, store, leader, cluster, access, headers).definition(),

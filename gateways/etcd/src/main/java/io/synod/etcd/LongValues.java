@@ -9,7 +9,7 @@ import io.synod.store.Store;
 
 /**
  * Raises the store's limit on the length of values to match etcd's limit. This happens at the first request that needs
- * it, and only if all members support long values.
+ * it.
  */
 final class LongValues
 {
@@ -17,13 +17,11 @@ final class LongValues
     private static final int MAX_REQUEST_BYTES = 3 << 19;
 
     private final Store store;
-    private final ClusterView cluster;
     private volatile boolean areAllowed;
 
-    LongValues(final Store store, final ClusterView cluster)
+    LongValues(final Store store)
     {
         this.store = store;
-        this.cluster = cluster;
     }
 
     /** Completes when the request can be submitted. The store may still refuse it. */
@@ -37,8 +35,6 @@ final class LongValues
     private CompletableFuture<Void> allow()
     {
         return store.capacity().thenCompose(capacity -> capacity.longestValue() > 0 ?
-            CompletableFuture.completedFuture(true) : cluster.isUpToDate().thenCompose(isUpToDate -> isUpToDate ?
-                store.allowLongValues().thenApply(done -> true) : CompletableFuture.completedFuture(false)))
-            .thenAccept(allowed -> areAllowed = allowed);
+            CompletableFuture.completedFuture(null) : store.allowLongValues()).thenRun(() -> areAllowed = true);
     }
 }

@@ -32,7 +32,7 @@ final class AccessTest
 
     private byte[] answer;
     private final Store store = Store.on(new Members());
-    private final Access access = new Access(store, null, null, false, false);
+    private final Access access = new Access(store, null, false, false);
 
     private final class Members implements OrderedLog
     {

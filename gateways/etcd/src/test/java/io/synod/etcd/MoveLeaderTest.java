@@ -80,11 +80,5 @@ class MoveLeaderTest
         assertEquals(next, nodes.get(next).leaderMemberId(), "member that leads");
         final String status = callers.get(next).call("Maintenance/Status");
         assertTrue(status.contains(" leader: " + (next + 1) + " "), status);
-
-        final ClusterView view = ClusterView.of(nodes.get(next));
-        assertTrue(Stalls.<Boolean>outlast(() -> view.isUpToDate().join(), isUpToDate -> !isUpToDate));
-        gateways.get(leader).close();
-        nodes.get(leader).close();
-        assertTrue(view.isUpToDate().join(), "the feature level holds for a member that is away");
     }
 }

@@ -25,6 +25,7 @@ import io.synod.kafka.admin.TopicPolicy;
 import io.synod.kafka.admin.TopicsApi;
 import io.synod.kafka.cluster.Broker;
 import io.synod.kafka.cluster.Brokers;
+import io.synod.kafka.cluster.KafkaTopic;
 import io.synod.kafka.cluster.Leaders;
 import io.synod.kafka.cluster.MetadataApi;
 import io.synod.kafka.cluster.TopicCache;
@@ -85,11 +86,11 @@ public final class KafkaGateway implements AutoCloseable
             own(authenticator).addTo(apis);
             parts.push(member.addMetrics(server.traffic()::visit)::run);
             final TopicCache topics = new TopicCache(logs, member.catalog());
-            brokers = own(new Brokers(logs, brokerOf(node, config, server.port()), topics::areMembersUpgraded));
+            brokers = own(new Brokers(logs, brokerOf(node, config, server.port())));
             final Leaders leaders = new Leaders(node, brokers);
             new MetadataApi(brokers, leaders, topics, config.autoCreatesTopics() ?
                 name -> Topics.on(logs).create(
-                    name, config.defaultPartitions(), brokers.withTopicId(LogOptions.defaults())) : null).addTo(apis);
+                    name, config.defaultPartitions(), KafkaTopic.withNewId(LogOptions.defaults())) : null).addTo(apis);
             final int maxRecordBytes = node.config().limits().maxCommandLength();
             final TimeIndexes times = new TimeIndexes(leaders);
             final OpenTransactions transactions = new OpenTransactions(brokers, topics);
@@ -102,7 +103,7 @@ public final class KafkaGateway implements AutoCloseable
             new EpochEndsApi(topics).addTo(apis);
             new ProducersApi(topics, transactions).addTo(apis);
             final TopicPolicy policy = new TopicPolicy(
-                config.defaultPartitions(), config.autoCreatesTopics(), config.acceptsCompacted(), maxRecordBytes);
+                config.defaultPartitions(), config.autoCreatesTopics(), maxRecordBytes);
             new TopicsApi(node, brokers, topics, policy).addTo(apis);
             new ConfigsApi(node, brokers, topics, policy, listenerOf(node, config)).addTo(apis);
             new DeleteRecordsApi(logs, topics).addTo(apis);

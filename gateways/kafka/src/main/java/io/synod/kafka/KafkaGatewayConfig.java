@@ -27,7 +27,6 @@ public final class KafkaGatewayConfig
     private int maxConnections = 4096;
     private Duration producerExpiry = Duration.ofDays(1);
     private Duration offsetRetention;
-    private boolean acceptsCompacted;
     private PemFiles tls;
     private ClientRights anonymousGrants;
     private boolean isOpen;
@@ -56,7 +55,6 @@ public final class KafkaGatewayConfig
         copy.maxConnections = maxConnections;
         copy.producerExpiry = producerExpiry;
         copy.offsetRetention = offsetRetention;
-        copy.acceptsCompacted = acceptsCompacted;
         copy.tls = tls;
         copy.anonymousGrants = anonymousGrants;
         copy.isOpen = isOpen;
@@ -132,16 +130,6 @@ public final class KafkaGatewayConfig
         return offsetRetention;
     }
 
-    /**
-     * Sets whether a topic that cannot be compacted may have {@code cleanup.policy=compact}: one that was created
-     * without that policy, or while a member runs release 0.2.0. Such a topic keeps the records that Kafka would
-     * delete. The default is false: the config is rejected. New topics are compacted without this option.
-     */
-    public KafkaGatewayConfig withAcceptCompacted(final boolean isAccepted)
-    {
-        return with(copy -> copy.acceptsCompacted = isAccepted);
-    }
-
     /** Enables TLS. If the files change, new connections use the new contents. */
     public KafkaGatewayConfig withTls(final PemFiles files)
     {
@@ -174,12 +162,6 @@ public final class KafkaGatewayConfig
     boolean isOpen()
     {
         return isOpen;
-    }
-
-    /** See {@link #withAcceptCompacted}. */
-    public boolean acceptsCompacted()
-    {
-        return acceptsCompacted;
     }
 
     /** See {@link #withTls}. */

@@ -19,7 +19,6 @@ import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
-import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -31,15 +30,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.synod.Codec;
-import io.synod.kafka.cluster.GatewayStore;
-import io.synod.store.Store;
 import io.synod.topics.ConsumerOptions;
 import io.synod.topics.ProducerRecord;
 import io.synod.topics.Topic;
 import io.synod.topics.TopicConsumer;
 import io.synod.topics.Topics;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Topics that store batches as their producers have sent them. */
@@ -236,39 +232,5 @@ class StoredBatchesTest
 
         assertEquals(CompressionType.NONE, batchAt("plain", 0).compressionType());
         assertEquals(CompressionType.LZ4, batchAt("plain", 50).compressionType());
-    }
-
-    @Test
-    void theGatewayOfAMemberBelowTheFeatureLevelIsNoBroker() throws Exception
-    {
-        create("mixed");
-        try (Store store = Store.on(cluster.node(0).logs().log(GatewayStore.LOG_NAME)))
-        {
-            store.put("brokers/9", "127.0.0.1:1".getBytes(UTF_8)).get();
-            store.put("brokers/8/epochs", new byte[0]).get();
-            store.put("brokers/8", "127.0.0.1:2".getBytes(UTF_8)).get();
-            try
-            {
-                KafkaCluster.await("broker 8",
-                    () -> raw.call(Wire.metadata("mixed"), 12, MetadataResponseData.class).brokers().find(8) != null);
-                awaitBrokers(2);
-                produce("mixed", CompressionType.LZ4, 0, 50);
-            }
-            finally
-            {
-                for (final String key : List.of("brokers/9", "brokers/8", "brokers/8/epochs"))
-                {
-                    store.delete(key).get();
-                }
-                awaitBrokers(1);
-            }
-        }
-        assertEquals(CompressionType.LZ4, batchAt("mixed", 0).compressionType());
-    }
-
-    private static void awaitBrokers(final int count) throws Exception
-    {
-        KafkaCluster.await(count + " brokers",
-            () -> raw.call(Wire.metadata("mixed"), 12, MetadataResponseData.class).brokers().size() == count);
     }
 }

@@ -117,7 +117,7 @@ class TakeOverTest
 
             // Stands in for the gateway of a member that is too busy to lead.
             final ServerSocket port = new ServerSocket(0, 4096, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}));
-            try (Brokers busy = new Brokers(logs, new Broker(2, "127.0.0.1", port.getLocalPort()), () -> true))
+            try (Brokers busy = new Brokers(logs, new Broker(2, "127.0.0.1", port.getLocalPort())))
             {
                 try (port)
                 {

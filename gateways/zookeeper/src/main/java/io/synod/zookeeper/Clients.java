@@ -75,11 +75,6 @@ final class Clients implements TreeChannel.Listener
         return List.copyOf(all);
     }
 
-    Upgrade upgrade()
-    {
-        return Upgrade.of(cluster.version().getAsInt());
-    }
-
     long nowNs()
     {
         return clock.nanoTime();
@@ -170,7 +165,7 @@ final class Clients implements TreeChannel.Listener
     void sweep(final long timeMs)
     {
         treeChannel.catchUp();
-        if (!isSweeping && upgrade() == Upgrade.COMPLETE && !treeChannel.isFull() && treeChannel.view() != null &&
+        if (!isSweeping && !treeChannel.isFull() && treeChannel.view() != null &&
             treeChannel.view().hasExpiredNodes(timeMs))
         {
             isSweeping = true;

@@ -2,15 +2,13 @@
 package io.synod.zookeeper;
 
 import java.util.function.BooleanSupplier;
-import java.util.function.IntSupplier;
 
 /**
  * What a gateway knows about the cluster without sending a command.
  *
  * @param isCurrent whether clients may use the local tree: its member has caught up, or the copy is recent.
  * @param hasLeader whether the local member follows a live leader or is one; always true without a local member.
- * @param version the version of the oldest member; see {@link io.synod.tree.TreeMachine#clusterVersion}.
  */
-record ClusterHealth(BooleanSupplier isCurrent, BooleanSupplier hasLeader, IntSupplier version)
+record ClusterHealth(BooleanSupplier isCurrent, BooleanSupplier hasLeader)
 {
 }

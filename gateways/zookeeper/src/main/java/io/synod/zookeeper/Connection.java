@@ -240,7 +240,7 @@ final class Connection
         }
         else
         {
-            treeChannel.send(origin -> handshake.command(origin, knownStep, clients.upgrade()), this::onSession);
+            treeChannel.send(origin -> handshake.command(origin, knownStep), this::onSession);
         }
     }
 
@@ -324,8 +324,7 @@ final class Connection
                 request.types = changes.types();
                 final TreeRequest.Change change =
                     new TreeRequest.Change(session, attachment, identities, type == OpCode.MULTI, changes.ops());
-                submit(request, origin -> clients.upgrade() == Upgrade.COMPLETE ?
-                    TreeRequest.changeWithAnyDigest(origin, change) : TreeRequest.change(origin, change));
+                submit(request, origin -> TreeRequest.change(origin, change));
             }
             else if (type == OpCode.SYNC)
             {

@@ -24,8 +24,7 @@ record Handshake(long lastZxid, int timeoutMs, long session, byte[] password, bo
         final int timeoutMs = clients.timeoutOf(in.readInt());
         final long session = in.readLong();
         final byte[] presented = in.readBytesOrNull();
-        final byte[] password = session != 0 ? presented : clients.upgrade() == Upgrade.IN_PROGRESS ?
-            SessionPasswords.newPlainPassword() : SessionPasswords.newPassword();
+        final byte[] password = session != 0 ? presented : SessionPasswords.newPassword();
         return new Handshake(lastZxid, timeoutMs, session, password, !in.isAtEnd(), clients.nowNs());
     }
 
@@ -38,15 +37,10 @@ record Handshake(long lastZxid, int timeoutMs, long session, byte[] password, bo
      * Returns the command that opens or resumes the session. Resuming fails if another connection has taken the session
      * since the tree applied the update with the number {@code knownStep}.
      */
-    byte[] command(final TreeRequest.Origin origin, final long knownStep, final Upgrade upgrade)
+    byte[] command(final TreeRequest.Origin origin, final long knownStep)
     {
         final byte[] verifier = SessionPasswords.verifierOf(password);
-        if (!isResuming())
-        {
-            return TreeRequest.open(origin, verifier, timeoutMs);
-        }
-        return upgrade == Upgrade.COMPLETE ?
-            TreeRequest.attachUnlessMoved(origin, session, verifier, timeoutMs, knownStep) :
-            TreeRequest.attach(origin, session, verifier, timeoutMs);
+        return isResuming() ? TreeRequest.attach(origin, session, verifier, timeoutMs, knownStep) :
+            TreeRequest.open(origin, verifier, timeoutMs);
     }
 }

@@ -29,16 +29,9 @@ final class SessionPasswords
     /** Returns a new tagged password, which is never stored. */
     static byte[] newPassword()
     {
-        final byte[] password = newPlainPassword();
-        System.arraycopy(TAG, 0, password, 0, TAG.length);
-        return password;
-    }
-
-    /** Returns a new password that is stored unhashed, so that a gateway of release 0.0.3 can resume the session. */
-    static byte[] newPlainPassword()
-    {
         final byte[] password = new byte[LENGTH];
         RANDOM.nextBytes(password);
+        System.arraycopy(TAG, 0, password, 0, TAG.length);
         return password;
     }
 

@@ -84,7 +84,7 @@ public final class ZooKeeperGateway implements AutoCloseable
         final OrderedLog log = LoopLog.on(node, loop);
         final LocalMember member = node.localMember();
         clients = new Clients(MachineLog.of(log, TreeMachine.NAME), loop, config,
-            new ClusterHealth(() -> isCurrent(member), () -> node.leaderMemberId() >= 0, tree::clusterVersion));
+            new ClusterHealth(() -> isCurrent(member), () -> node.leaderMemberId() >= 0));
         facts = new ServerFacts(node, config.maxTimeoutMs);
         status = () -> MachineLog.of(node, TreeMachine.NAME)
             .submitAsync(TreeRequest.hello(new TreeRequest.Origin(0, 0))).thenAccept(answer ->
@@ -101,7 +101,7 @@ public final class ZooKeeperGateway implements AutoCloseable
     {
         final OrderedLog log = MachineLog.of(members, TreeMachine.NAME);
         final TreeCopy copy = new TreeCopy(log, loop, config.clock);
-        clients = new Clients(log, loop, config, new ClusterHealth(copy::isCurrent, () -> true, copy::clusterVersion));
+        clients = new Clients(log, loop, config, new ClusterHealth(copy::isCurrent, () -> true));
         facts = new ServerFacts(null, config.maxTimeoutMs);
         status = copy::found;
         unfollow = copy;

@@ -42,7 +42,7 @@ class ConnectionTest
     private final Queue<Runnable> pending = new ArrayDeque<>();
     private final List<SimConnection> connections = new ArrayList<>();
     private final Clients clients = new Clients(new WaitingLog(), loop::add,
-        GatewayConfig.listen(null).withClock(() -> this.nowNs), new ClusterHealth(() -> true, () -> true, () -> 0));
+        GatewayConfig.listen(null).withClock(() -> this.nowNs), new ClusterHealth(() -> true, () -> true));
     private boolean hasLeader = true;
     private long nowNs = 1;
     private int xid;

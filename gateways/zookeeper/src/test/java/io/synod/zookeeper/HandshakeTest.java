@@ -23,8 +23,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** Opening and resuming sessions while members are cut off, and with what a reader of the log can learn. */
 class HandshakeTest
 {
-    private static final int OLDER_RELEASE = 2;
-
     private final SimGateways cluster = new SimGateways();
     private final Gateway first = cluster.first;
     private final Gateway second = cluster.second;
@@ -61,13 +59,6 @@ class HandshakeTest
     {
         abandonHandshakeAfter(0);
         abandonHandshakeAfter(1);
-    }
-
-    @Test
-    void aHandshakeThatNeverReachedTheMembersIsHarmlessDuringAnUpgrade()
-    {
-        cluster.clusterVersion = OLDER_RELEASE;
-        abandonHandshakeAfter(0);
     }
 
     @Test
@@ -169,7 +160,7 @@ class HandshakeTest
     }
 
     @Test
-    void aSessionOfTheLastReleaseIsResumed()
+    void aSessionWhosePasswordIsStoredUnhashedIsResumed()
     {
         final byte[] password = new byte[SessionPasswords.LENGTH];
         Arrays.fill(password, (byte)7);
@@ -178,16 +169,5 @@ class HandshakeTest
         final Session session = first.resume(id, password);
         assertEquals(id, session.id());
         assertWorks(session);
-    }
-
-    @Test
-    void duringAnUpgradeAGatewayOfTheLastReleaseCanResumeNewSessions()
-    {
-        cluster.clusterVersion = OLDER_RELEASE;
-        final Session session = first.open();
-        cluster.tree.append(TreeRequest.attach(
-            new TreeRequest.Origin(0, 0), session.id(), session.password(), SimGateways.TIMEOUT_MS), 0);
-        cluster.work();
-        assertFalse(session.connection().isOpen(), "the session has moved");
     }
 }

@@ -12,7 +12,6 @@ import io.synod.simulation.PartialLog;
 import io.synod.tree.RecordReader;
 import io.synod.tree.RecordWriter;
 import io.synod.tree.TreeMachine;
-import io.synod.tree.TreeRequest;
 
 /** Two gateways on one log, in one thread and in virtual time. A test decides when their commands arrive. */
 final class SimGateways implements AutoCloseable
@@ -42,7 +41,7 @@ final class SimGateways implements AutoCloseable
         private Gateway()
         {
             clients = new Clients(this, loop::add, GatewayConfig.listen(null).withClock(() -> tree.nowNs() + 1),
-                new ClusterHealth(() -> true, () -> hasLeader, () -> clusterVersion));
+                new ClusterHealth(() -> true, () -> hasLeader));
             machine.onStart(new SimMember.NoTimers());
             machine.follow(clients.treeChannel);
         }
@@ -103,7 +102,6 @@ final class SimGateways implements AutoCloseable
 
     final SimTree tree = new SimTree();
     final List<byte[]> log = new ArrayList<>();
-    int clusterVersion = TreeRequest.CURRENT_CLUSTER_VERSION;
     private final Queue<Runnable> loop = new ArrayDeque<>();
     private final List<SimConnection> connections = new ArrayList<>();
     final Gateway first = new Gateway();

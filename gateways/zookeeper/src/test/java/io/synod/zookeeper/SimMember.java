@@ -10,7 +10,6 @@ import java.util.concurrent.TimeUnit;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.tree.TreeMachine;
-import io.synod.tree.TreeRequest;
 
 /** A member with its gateway, which applies the log at its own pace. */
 final class SimMember
@@ -68,12 +67,9 @@ final class SimMember
         log = new SimLog(tree);
         copy = asked == null ? null : new SimCopy(tree, log, loop, asked, random);
         final GatewayConfig config = GatewayConfig.listen(null).withClock(tree::nowNs);
-        // Half of the gateways act as if an upgrade were not known to be complete.
-        final int version = random.nextBoolean() ? TreeRequest.CURRENT_CLUSTER_VERSION : 2 * random.nextInt(2);
         clients = copy == null ?
-            new Clients(log, loop::add, config,
-                new ClusterHealth(() -> hasCaughtUp, this::hearsLeader, () -> version)) :
-            new Clients(copy, loop::add, config, new ClusterHealth(copy::isCurrent, () -> true, () -> version));
+            new Clients(log, loop::add, config, new ClusterHealth(() -> hasCaughtUp, this::hearsLeader)) :
+            new Clients(copy, loop::add, config, new ClusterHealth(copy::isCurrent, () -> true));
         if (copy == null)
         {
             machine.follow(clients.treeChannel);

@@ -120,7 +120,7 @@ class TreeChannelTest
     {
         final Clients clients =
             new Clients(new SilentLog(), task -> fail("nobody waits for it"), GatewayConfig.listen(null),
-                new ClusterHealth(() -> true, () -> true, () -> 0));
+                new ClusterHealth(() -> true, () -> true));
         final TreeMachine machine = new TreeMachine();
         machine.follow(clients.treeChannel);
         final SimTree tree = new SimTree();

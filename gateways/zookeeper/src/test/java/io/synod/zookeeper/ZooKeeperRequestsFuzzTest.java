@@ -154,7 +154,7 @@ class ZooKeeperRequestsFuzzTest extends FuzzTarget
     {
         final TreeLog log = new TreeLog();
         final Clients clients = new Clients(log, log.loop::add, GatewayConfig.listen(null),
-            new ClusterHealth(() -> true, () -> true, () -> Integer.MAX_VALUE));
+            new ClusterHealth(() -> true, () -> true));
         log.machine.onStart(new SimMember.NoTimers());
         log.machine.follow(clients.treeChannel);
         final List<SimConnection> connections = List.of(new SimConnection(clients), new SimConnection(clients));

@@ -65,15 +65,6 @@ record MessagingLimit(StateLimit inner, LongSupplier outboxBytes, Supplier<Strin
     }
 
     @Override
-    public void onClusterVersion(final int version)
-    {
-        if (inner != null)
-        {
-            inner.onClusterVersion(version);
-        }
-    }
-
-    @Override
     public void onMaxCommandLength(final int length)
     {
         if (inner != null)

@@ -6,7 +6,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.ToLongFunction;
 
 import io.synod.store.KeyValue;
 import io.synod.topics.format.GroupKeys;
@@ -32,18 +31,15 @@ final class Shares
      * Returns the lease ids that identify a group's consumers, in an order that differs for each topic and group
      * (rendezvous hashing). This spreads many small topics across an application's instances.
      * <p>
-     * All consumers must agree on the order, or a partition could stay without an owner. Release 0.1.0 ranks the oldest
-     * consumer first, so all consumers do so while the group includes a consumer of that release.
+     * All consumers must agree on the order, or a partition could stay without an owner.
      *
      * @param live the group's leased keys in the store, which include one for each running consumer.
      */
     static List<Long> ranked(final String topic, final GroupKeys keys, final Collection<KeyValue> live)
     {
         final long salt = mix((topic + "/" + keys.group()).hashCode());
-        final ToLongFunction<KeyValue> rank = live.stream().map(KeyValue::key).anyMatch(keys::isOutdatedConsumer) ?
-            KeyValue::created : consumer -> mix(salt + consumer.lease());
         return live.stream().filter(each -> each.key().startsWith(keys.consumerPrefix()))
-            .sorted(Comparator.comparingLong(rank)).map(KeyValue::lease).distinct().toList();
+            .map(KeyValue::lease).distinct().sorted(Comparator.comparingLong(lease -> mix(salt + lease))).toList();
     }
 
     /** The finalizer of SplitMix64, which has no collisions. It must not change between releases. */

@@ -12,8 +12,6 @@ import io.synod.LogOptions;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.store.Txn;
-import io.synod.topics.format.GroupKeys;
-import io.synod.topics.format.StoredGroups;
 import io.synod.topics.format.TopicLogs;
 import io.synod.topics.format.TopicParts;
 
@@ -43,29 +41,13 @@ record TopicGrowth(TopicAssembly assembly, int wanted)
     private CompletableFuture<?> grow(final TopicParts parts)
     {
         final LogInfo first = parts.template().orElseThrow();
-        return assembly.withGroups((store, stored) -> CompletableFuture.completedFuture(stored))
-            .thenAccept(this::refuseOutdatedConsumers)
-            // Record the initial partition count. If a member's release is too old to alter logs, this step fails
-            // before any log is created.
-            .thenCompose(checked -> new TopicSettings(assembly).alter(first, TopicLogs::readyToGrow))
+        // Record the initial partition count before any log is created.
+        return new TopicSettings(assembly).alter(first, TopicLogs::readyToGrow)
             .thenCompose(this::createPartitions)
             .thenCompose(created -> startGroups(parts))
             .thenCompose(started -> assembly.list())
             .thenCompose(listed -> raiseInOthers(listed, first))
             .thenCompose(raised -> raiseNumber(first));
-    }
-
-    /** Fails if a consumer of release 0.1.0 is running: it would be assigned new partitions, but never read them. */
-    private void refuseOutdatedConsumers(final StoredGroups stored)
-    {
-        final List<String> groups =
-            stored.groups().stream().filter(stored::hasOutdatedConsumer).map(GroupKeys::group).toList();
-        if (!groups.isEmpty())
-        {
-            throw new SynodException(Reason.REJECTED, "the topic '" + assembly.names().topic() + "' cannot grow " +
-                "while consumers of release 0.1.0 are in the groups " + groups + ", because they would not read " +
-                "the new partitions: upgrade or stop them, and try again");
-        }
     }
 
     private CompletableFuture<List<LogInfo>> createPartitions(final LogInfo first)
@@ -90,8 +72,8 @@ record TopicGrowth(TopicAssembly assembly, int wanted)
 
     /**
      * Sets the offset of each existing consumer group to the first record of each added partition, unless the group has
-     * an offset there. Consumers also do this when they claim a partition, but consumers of release 0.1.0 would use
-     * their configured start instead.
+     * an offset there. Consumers also do this when they claim a partition, but a stopped group's lag must include the
+     * new partitions.
      */
     private CompletableFuture<?> startGroups(final TopicParts parts)
     {

@@ -8,13 +8,9 @@ import java.util.function.UnaryOperator;
 
 import io.synod.LogInfo;
 import io.synod.LogOptions;
-import io.synod.SynodException;
-import io.synod.failure.Reason;
 import io.synod.messaging.TargetRetention;
 import io.synod.spi.PartitionMarks;
-import io.synod.support.Causes;
 import io.synod.topics.compaction.Compaction;
-import io.synod.topics.format.StoredBatch;
 import io.synod.topics.format.TopicLogs;
 import io.synod.topics.format.TopicParts;
 
@@ -28,14 +24,8 @@ record TopicSettings(TopicAssembly assembly)
     /** Changes all existing logs of the topic, even if others are missing. Returns the logs after the change. */
     CompletableFuture<TopicParts> alter(final UnaryOperator<LogOptions> change)
     {
-        return assembly.list().thenCompose(parts ->
-        {
-            final LogInfo template = templateOf(parts);
-            final boolean startsBatches = !TopicLogs.storesBatches(template.options()) &&
-                TopicLogs.storesBatches(apply(change, template.options()));
-            return (startsBatches ? requireUpgrade("store batches") : CompletableFuture.completedFuture(null))
-                .thenCompose(checked -> alter(template, options -> apply(change, options)));
-        }).thenCompose(altered -> align());
+        return assembly.list().thenCompose(parts -> alter(templateOf(parts), options -> apply(change, options)))
+            .thenCompose(altered -> align());
     }
 
     private LogOptions apply(final UnaryOperator<LogOptions> change, final LogOptions options)
@@ -61,40 +51,6 @@ record TopicSettings(TopicAssembly assembly)
                 "options that are passed in, and leave the others as they are");
         }
         return TopicLogs.withSharedSettings(options, changed);
-    }
-
-    /** Passes on the listing of a topic's logs, unless it is empty and the cluster cannot have these options yet. */
-    CompletableFuture<List<LogInfo>> checkNew(final LogOptions options, final CompletableFuture<List<LogInfo>> listing)
-    {
-        // A gateway gives a topic its default only if all gateways can serve batches.
-        final boolean startsBatches = TopicLogs.storesBatches(options) && !TopicLogs.storesBatchesByDefault(options);
-        final boolean isCompacted = Compaction.isOn(options);
-        return !startsBatches && !isCompacted ? listing : listing.thenCompose(logs -> !logs.isEmpty() ? listing :
-            (isCompacted ? requireCompaction() : requireUpgrade("store batches")).thenCompose(done -> listing));
-    }
-
-    /**
-     * A restarted member does not know the release of one that is down. Another compacted topic then shows that all
-     * were upgraded, so that applications can create their topics during an outage.
-     */
-    private CompletableFuture<Void> requireCompaction()
-    {
-        return requireUpgrade("be compacted").exceptionallyCompose(ex -> !Causes.hasReason(ex, Reason.UNSUPPORTED) ?
-            CompletableFuture.failedFuture(ex) : assembly.logs().list("").thenCompose(all ->
-            all.stream().anyMatch(log -> Compaction.isOn(log.options())) ?
-            CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(ex)));
-    }
-
-    private CompletableFuture<Void> requireUpgrade(final String feature)
-    {
-        return assembly.logs().isUpgradedTo(StoredBatch.SINCE_VERSION).thenAccept(isUpgraded ->
-        {
-            if (!isUpgraded)
-            {
-                throw new SynodException(Reason.UNSUPPORTED, "a topic can " + feature + " only if all members run " +
-                    "release 0.3.0 or later: upgrade them, and start or remove any member that is down");
-            }
-        });
     }
 
     private LogInfo templateOf(final TopicParts parts)

@@ -70,9 +70,6 @@ public final class Topics
      * Kafka clients and {@linkplain Producer#withCompression compressing producers} send them. This is off unless a
      * Kafka gateway has created the topic, and has no effect on the target of an atomic appender. Turning it off leaves
      * the stored batches as they are.
-     * <p>
-     * <b>Consumers before release 0.3.0 cannot read batches.</b> Turning this on fails with {@link Reason#UNSUPPORTED}
-     * unless all members run 0.3.0 or later.
      */
     public static LogOptions withBatches(final LogOptions options, final boolean storesBatches)
     {
@@ -83,9 +80,6 @@ public final class Topics
      * Returns options for {@link #create} that make a topic compacted: it keeps the latest record of each key, and a
      * record with a null value deletes its key. With a retention age or a maximum size, it also deletes old records,
      * as with Kafka's {@code cleanup.policy=compact,delete}. For {@link #alter}, the topic must be compacted already.
-     * <p>
-     * <b>Consumers before release 0.3.0 can miss keys.</b> The creation fails with {@link Reason#UNSUPPORTED} unless
-     * all members run 0.3.0 or later.
      *
      * @param settings none, or some of {@code delete.retention.ms}, {@code min.compaction.lag.ms}, {@code
      *     max.compaction.lag.ms}, {@code min.cleanable.dirty.ratio}, {@code segment.ms}, {@code segment.bytes} and
@@ -130,7 +124,7 @@ public final class Topics
         final LogOptions firstOptions =
             TopicLogs.withAtomicBatches(TopicLogs.firstOptions(TopicLogs.withoutCounts(stored), partitions));
         final TopicAssembly assembly = new TopicAssembly(logs, names);
-        return new TopicSettings(assembly).checkNew(options, logs.list(names.prefix())).thenCompose(existing ->
+        return logs.list(names.prefix()).thenCompose(existing ->
         {
             final boolean isNew = existing.stream().noneMatch(log -> log.name().equals(names.partition(0)));
             if (isNew)

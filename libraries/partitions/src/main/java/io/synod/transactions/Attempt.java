@@ -183,7 +183,7 @@ final class Attempt extends Reads implements AsyncTransaction
         final FieldWriter query = Wire.begin(isReverse ? Wire.READ_BACK : Wire.READ);
         span.write(query);
         query.writeInt(mostKeys);
-        return (isReverse ? link.queryUpgraded(query, this::isOver) : link.query(query, this::isOver))
+        return link.query(query, this::isOver)
             .thenCompose(response -> response.verdict() == Verdict.MOVED ?
                 client.onMoved(link, tries, this::isOver).thenApply(learned -> null) :
                 CompletableFuture.completedFuture(recordRead(response, span)));
@@ -214,11 +214,6 @@ final class Attempt extends Reads implements AsyncTransaction
             buffer.discard();
         }
         return end();
-    }
-
-    synchronized boolean needsUpgrade()
-    {
-        return buffer.needsUpgrade();
     }
 
     synchronized boolean wasBlocked()

@@ -121,21 +121,6 @@ final class PartitionLink
         return send(to -> to.queryAsync(bytes, Consistency.LINEARIZABLE), isAbandoned, 0).thenApply(this::decode);
     }
 
-    /** Like {@link #query}, for a query that release 0.1.0 rejects as malformed. */
-    CompletableFuture<Response> queryUpgraded(final FieldWriter query, final BooleanSupplier isAbandoned)
-    {
-        final byte[] bytes = query.toBytes();
-        return send(to -> to.queryAsync(bytes, Consistency.LINEARIZABLE), isAbandoned, 0).thenApply(reply ->
-        {
-            if (Verdict.read(new FieldReader(reply)) == Verdict.MALFORMED)
-            {
-                throw new SynodException(Reason.UNSUPPORTED, "snapshot reads and reverse scans need release 0.2.0 " +
-                    "or later, which the leader of " + name + " does not run: upgrade all members");
-            }
-            return decode(reply);
-        });
-    }
-
     /** Retries after a transient failure, but only if the request was certainly not sent. */
     private CompletableFuture<byte[]> send(
         final Function<OrderedLog, CompletableFuture<byte[]>> request, final BooleanSupplier isAbandoned,

@@ -57,7 +57,7 @@ final class Snapshot extends Reads
         final FieldWriter query = Wire.begin(Wire.READ_AT);
         span.within(part.span).write(query);
         part.point.write(query.writeInt(mostKeys).writeBoolean(isReverse));
-        return client.retrying(part.link.queryUpgraded(query, this::isOver), tries, this::isOver)
+        return client.retrying(part.link.query(query, this::isOver), tries, this::isOver)
             .handle((response, thrown) ->
             {
                 if (thrown != null && !Causes.hasReason(thrown, Reason.NO_SUCH_LOG) &&

@@ -90,7 +90,7 @@ final class SnapshotOpening
     private CompletableFuture<PartitionLink.Response> ask(final int partition)
     {
         final long since = first.isEmpty() ? NO_TRACES : first.get(partition).sequence();
-        return client.link(partition).queryUpgraded(Wire.begin(Wire.PROGRESS).writeLong(since), isAbandoned);
+        return client.link(partition).query(Wire.begin(Wire.PROGRESS).writeLong(since), isAbandoned);
     }
 
     /**

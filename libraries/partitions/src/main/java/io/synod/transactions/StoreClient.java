@@ -18,8 +18,6 @@ import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 import io.synod.NamedLogs;
-import io.synod.SynodException;
-import io.synod.failure.Reason;
 import io.synod.node.FutureLog;
 import io.synod.spi.CommandTracker;
 import io.synod.support.Causes;
@@ -47,11 +45,6 @@ final class StoreClient
     private final Map<Integer, PartitionLink> links = new ConcurrentHashMap<>();
     private final Map<Long, Run<?>> running = new ConcurrentHashMap<>();
     private final AtomicBoolean isSweeping = new AtomicBoolean();
-    /**
-     * The value of {@link #lostLogs} when the catalog last confirmed that all members are upgraded. The check is
-     * repeated after a restore, because the restored cluster may run another release.
-     */
-    private volatile long upgradedAt = -1;
     /** The partitions by their first key. Copied on write. */
     private volatile NavigableMap<byte[], PartitionLink> starts = new TreeMap<>(Arrays::compareUnsigned);
 
@@ -159,30 +152,6 @@ final class StoreClient
     long lostLogs()
     {
         return lostLogs.get();
-    }
-
-    boolean isUpgraded()
-    {
-        return upgradedAt == lostLogs();
-    }
-
-    /**
-     * Fails unless all members support range deletes and adds (increments). Only the client can check this: a leader of
-     * release 0.1.0 would append the command unchecked, although only upgraded replicas can apply it, and a coordinator
-     * does not know which releases its participants run.
-     */
-    CompletableFuture<Void> checkUpgraded(final BooleanSupplier isAbandoned)
-    {
-        final long asked = lostLogs();
-        return repeat(tries -> retrying(logs.isUpgraded(), tries, isAbandoned)).thenAccept(isUpgraded ->
-        {
-            if (!isUpgraded)
-            {
-                throw new SynodException(Reason.UNSUPPORTED, "range deletes and adds need release 0.2.0 or later on " +
-                    "all members: upgrade them, and start or remove any member that has been down since");
-            }
-            upgradedAt = asked;
-        });
     }
 
     /** Adapts a request to {@link #repeat}: after a transient failure, backs off and returns null to cause a retry. */

@@ -107,12 +107,6 @@ final class TransactionRun<T> extends Run<T>
         isSlow = client.environment.clock().nanoTime() - attemptNs > MAX_CLAIMED_NS;
         thrownByFunction = Causes.unwrap(thrown);
         final RuntimeException failure = attempt.end(thrown == null);
-        return attempt.needsUpgrade() && !client.isUpgraded() ?
-            then(client.checkUpgraded(isAbandoned), checked -> onEnded(failure)) : onEnded(failure);
-    }
-
-    private Void onEnded(final RuntimeException failure)
-    {
         if (attempt.wasBlocked())
         {
             return retry(new PartitionVerdict(Verdict.CONFLICT, Wire.NOBODY));

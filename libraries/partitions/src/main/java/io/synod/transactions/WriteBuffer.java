@@ -58,12 +58,7 @@ final class WriteBuffer
 
     boolean isEmpty()
     {
-        return writes.isEmpty() && !needsUpgrade();
-    }
-
-    boolean needsUpgrade()
-    {
-        return !adds.isEmpty() || !clears.isEmpty();
+        return writes.isEmpty() && adds.isEmpty() && clears.isEmpty();
     }
 
     void write(final KeyWrite write)

@@ -216,7 +216,7 @@ class AlteredTopicsTest
         append("stopped", 2, "two");
         try (Store store = Store.on(stale.groupsLog()))
         {
-            assertEquals("1", store.get(KEYS.offset(1)).get().orElseThrow().text(), "release 0.1.0 reads this key");
+            assertEquals("1", store.get(KEYS.offset(1)).get().orElseThrow().text());
         }
         commit("stopped", Op.delete(KEYS.offset(2)));
 
@@ -229,19 +229,6 @@ class AlteredTopicsTest
             pollUntil(() -> seen.size() == 2, consumer);
         }
         assertEquals(Set.of("one", "two"), Set.copyOf(seen));
-    }
-
-    @Test
-    void aTopicDoesNotGrowWhileAConsumerOfRelease010IsInAGroup() throws Exception
-    {
-        topics.create("mixed", 1).get().group("g").reset(Start.oldest());
-        commit("mixed", Op.put(KEYS.consumerPrefix() + 7, new byte[]{'c'}));
-
-        assertFails(Reason.REJECTED, "0.1.0 are in the groups [g]", () -> topics.increasePartitions("mixed", 2).get());
-        assertEquals(Optional.empty(), logs.find("mixed/1").get());
-
-        commit("mixed", Op.delete(KEYS.consumerPrefix() + 7));
-        assertEquals(2, topics.increasePartitions("mixed", 2).get().partitions());
     }
 
     @Test

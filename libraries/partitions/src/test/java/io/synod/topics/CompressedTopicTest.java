@@ -1,16 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.topics;
 
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -23,11 +20,8 @@ import org.junit.jupiter.api.Timeout;
 import io.synod.Codec;
 import io.synod.ErrorPolicy;
 import io.synod.LogOptions;
-import io.synod.NamedLogs;
 import io.synod.Start;
 import io.synod.Subscription;
-import io.synod.failure.Reason;
-import io.synod.support.Causes;
 import io.synod.testing.LocalCluster;
 import io.synod.topics.format.BatchBuilder;
 import io.synod.topics.format.BatchCodec;
@@ -35,9 +29,7 @@ import io.synod.topics.format.RecordFormat;
 import io.synod.topics.format.StoredBatch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @Tag("slow")
@@ -173,29 +165,6 @@ class CompressedTopicTest
         assertNotEquals(0, lengthAt(plain, 1));
         assertEquals(0, lengthAt(plain, 51));
         assertRead(plain, 1, 100);
-    }
-
-    @Test
-    void batchesAndCompactionNeedMembersThatAreKnownToBeUpgraded() throws Exception
-    {
-        final NamedLogs logs = cluster.node(0).logs();
-        assertFalse(logs.isUpgradedTo(Integer.MAX_VALUE).get());
-        final Topics older = Topics.on((NamedLogs)Proxy.newProxyInstance(getClass().getClassLoader(),
-            new Class<?>[]{NamedLogs.class}, (proxy, method, arguments) -> "isUpgradedTo".equals(method.getName()) ?
-            CompletableFuture.completedFuture(false) : method.invoke(logs, arguments)));
-        older.create("older", 1).get();
-
-        for (final CompletableFuture<?> request : List.of(
-            older.alter("older", options -> Topics.withBatches(options, true)),
-            older.create("compacted", 1, Topics.withCompaction(LogOptions.defaults(), Map.of())),
-            older.create("newer", 1, Topics.withBatches(LogOptions.defaults(), true))))
-        {
-            assertEquals(Reason.UNSUPPORTED, Causes.reasonOf(assertThrows(ExecutionException.class, request::get)));
-        }
-
-        final LogOptions compacted = Topics.withCompaction(LogOptions.defaults(), Map.of());
-        Topics.on(logs).create("proof", 1, compacted).get();
-        assertEquals(1, older.create("compacted", 1, compacted).get().partitions());
     }
 
     @Test

@@ -29,7 +29,7 @@ class SpreadTest
     private static final GroupKeys KEYS = new GroupKeys("g");
 
     @Test
-    void eachInstanceRanksFirstInItsShareOfTheTopicsUnlessOneRunsTheLastRelease() throws Exception
+    void eachInstanceRanksFirstInItsShareOfTheTopics() throws Exception
     {
         try (LocalCluster cluster = LocalCluster.builder(1).namedLogs().start())
         {
@@ -50,12 +50,6 @@ class SpreadTest
                     assertTrue(firsts > 80 && firsts < 120, firsts + " of 300");
                 }
 
-                final HeldLease released = store.newLease(Duration.ofMinutes(5)).get();
-                store.put(KEYS.consumerPrefix() + released.id(), new byte[0], released).get();
-                byAge.add(released.id());
-                assertEquals(List.of(byAge), ordersOfManyTopics(store).stream().distinct().toList());
-
-                store.delete(KEYS.consumerPrefix() + released.id()).get();
                 store.delete(KEYS.consumer(byAge.get(1))).get();
                 assertEquals(orders.stream().map(order -> order.stream().filter(each -> !each.equals(byAge.get(1)))
                     .toList()).toList(), ordersOfManyTopics(store), "the others keep their order");

@@ -1,17 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transactions;
 
-import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-import io.synod.NamedLogs;
 import io.synod.failure.Reason;
 import io.synod.store.KeyRange;
 
@@ -67,28 +64,5 @@ class AddsAndRangeDeletesTest
                 expectAbort(Reason.TOO_LONG, "MAX_KEYS_DELETED", script.write(tx -> tx.delete(KeyRange.all()))))
             .thenCompose(done -> script.write(tx -> tx.delete(KeyRange.prefix("b"))))
             .thenCompose(done -> expect(script, "a=", "q=")));
-    }
-
-    @Test
-    void nothingIsSentUntilAllMembersAreUpgraded()
-    {
-        ScriptedStore.run(1, script ->
-        {
-            final AtomicBoolean isUpgraded = new AtomicBoolean();
-            final NamedLogs mixed = (NamedLogs)Proxy.newProxyInstance(getClass().getClassLoader(),
-                new Class<?>[]{NamedLogs.class}, (proxy, method, args) -> "isUpgraded".equals(method.getName()) ?
-                    CompletableFuture.completedFuture(isUpgraded.get()) : method.invoke(script.host().logs(), args));
-            return script.after(1).thenCompose(quiet -> ScriptedStore.open(script.host(), mixed)).thenCompose(store ->
-            {
-                final long before = script.host().lastSequence("s/partition-0");
-                return expectAbort(Reason.UNSUPPORTED, "0.2.0", ScriptedStore.write(store, tx -> tx.add("a", 1)))
-                    .thenCompose(done -> expectAbort(Reason.UNSUPPORTED, "0.2.0",
-                        ScriptedStore.write(store, tx -> tx.delete(KeyRange.all()))))
-                    .thenRun(() -> assertEquals(before, script.host().lastSequence("s/partition-0")))
-                    .thenCompose(done -> ScriptedStore.write(store, tx -> tx.put("a", "1")))
-                    .thenRun(() -> isUpgraded.set(true))
-                    .thenCompose(done -> ScriptedStore.write(store, tx -> tx.add("a", 1)));
-            }).thenCompose(done -> expect(script, "a=2"));
-        });
     }
 }

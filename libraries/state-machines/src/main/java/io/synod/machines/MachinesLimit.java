@@ -86,15 +86,6 @@ final class MachinesLimit implements StateLimit
     }
 
     @Override
-    public void onClusterVersion(final int version)
-    {
-        for (final StateLimit limit : all)
-        {
-            limit.onClusterVersion(version);
-        }
-    }
-
-    @Override
     public void onMaxCommandLength(final int length)
     {
         for (final StateLimit limit : all)

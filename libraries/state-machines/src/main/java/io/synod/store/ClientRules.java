@@ -17,14 +17,8 @@ import io.synod.store.engine.Leases;
  */
 final class ClientRules
 {
-    /** The first version of the protocol between members in which stores understand {@link Request#OF_TENANT}. */
-    private static final int OWNERS_VERSION = 3;
-
     /** Null unless the store's keys are divided into folders. */
     private final KeyFolders folders;
-    private volatile boolean isEveryMemberUpgraded;
-    private volatile boolean hasSeenOlderMember;
-    private volatile boolean hasOwners;
     /**
      * Whether every lease has an owner. Tracked only in a store with folders. Once true, it stays true, because every
      * later lease gets an owner.
@@ -36,26 +30,10 @@ final class ClientRules
         this.folders = folders;
     }
 
-    void onClusterVersion(final int version)
-    {
-        isEveryMemberUpgraded = version >= OWNERS_VERSION;
-        if (version > 0 && version < OWNERS_VERSION)
-        {
-            hasSeenOlderMember = true;
-        }
-    }
-
-    /**
-     * Notes whether the store records lease owners. If it does, that proves that every member supports owners,
-     * including members that are down.
-     */
+    /** Notes whether every lease has an owner by now. */
     void onState(final Leases leases)
     {
-        if (hasOwners != leases.hasOwners())
-        {
-            hasOwners = leases.hasOwners();
-        }
-        if (folders != null && hasOwners && !areAllOwnersKnown)
+        if (folders != null && leases.hasOwners() && !areAllOwnersKnown)
         {
             areAllOwnersKnown = leases.all().stream().allMatch(lease -> lease.owner() != null);
         }
@@ -90,17 +68,12 @@ final class ClientRules
         }
         final DirectBuffer confined = PrefixRule.confined(caller.prefix(), request, offset, length, refusals);
         final boolean isRefused = confined != request && confined.getByte(0) == Request.NO_RIGHT;
-        return !isRefused && (hasOwners || isEveryMemberUpgraded) &&
-            isAboutLeases(new MessageReader(request, offset, length)) ?
-            new UnsafeBuffer(Request.ofTenant(
-                new Tenant(caller.name(), caller.prefix(), hasSeenOlderMember), request, offset, length)) :
+        return !isRefused && isAboutLeases(new MessageReader(request, offset, length)) ?
+            new UnsafeBuffer(Request.ofTenant(new Tenant(caller.name(), caller.prefix()), request, offset, length)) :
             confined;
     }
 
-    /**
-     * Authorizes a request for a store with folders. Such stores run only on named logs, and every release that has
-     * named logs supports lease owners.
-     */
+    /** Authorizes a request for a store with folders. */
     private DirectBuffer inFolders(
         final Caller caller,
         final DirectBuffer request,

@@ -36,7 +36,7 @@ public record KeyFolders(List<String> folders, BiFunction<Caller, String, String
     {
         final List<String> prefixes = prefixesOf(caller);
         return new Tenant(caller.name() + " " + caller.prefix(),
-            folders.get(0) + (prefixes.size() > 1 && areAllOwnersKnown ? "" : prefixes.get(0)), false);
+            folders.get(0) + (prefixes.size() > 1 && areAllOwnersKnown ? "" : prefixes.get(0)));
     }
 
     private static List<String> prefixesOf(final Caller caller)

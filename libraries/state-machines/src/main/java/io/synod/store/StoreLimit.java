@@ -76,12 +76,6 @@ final class StoreLimit extends ShareLimit
     }
 
     @Override
-    public void onClusterVersion(final int version)
-    {
-        rules.onClusterVersion(version);
-    }
-
-    @Override
     public DirectBuffer authorize(
         final Caller caller,
         final DirectBuffer request,
@@ -106,7 +100,7 @@ final class StoreLimit extends ShareLimit
     /**
      * Returns a command that shrinks the history or reports this member's heap limit, if either is due. The results of
      * commands depend on the history, so all members must shrink it at the same point in the log. A member that wants
-     * less history therefore asks for that with a command that all releases know.
+     * less history therefore asks for that with a command.
      */
     @Override
     public byte[] ownCommand()

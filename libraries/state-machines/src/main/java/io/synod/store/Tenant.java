@@ -10,12 +10,16 @@ import io.synod.support.FieldWriter;
  * A lease that was created before the store recorded owners has no owner. The client may claim such a lease if the
  * lease has at least one key, and all its keys begin with the prefix.
  *
- * @param claimsEmpty whether the client may also claim an ownerless lease that has no keys. True if the member that
- *     received the request has run together with a release that records no owners. Clients would otherwise lose such
- *     leases in a rolling upgrade.
+ * @param claimsEmpty whether the client may also claim an ownerless lease that has no keys. Only commands in
+ *     existing logs have it set.
  */
 record Tenant(String name, String prefix, boolean claimsEmpty)
 {
+    Tenant(final String name, final String prefix)
+    {
+        this(name, prefix, false);
+    }
+
     static Tenant read(final MessageReader in)
     {
         return new Tenant(in.readText(), in.readText(), in.readBoolean());

@@ -11,9 +11,6 @@ final class CopiedTree
 {
     private static final System.Logger LOGGER = System.getLogger("io.synod");
 
-    /** The cluster version to assume if a response does not report one, as when the member runs release 0.0.3. */
-    private static final int UNREPORTED_VERSION = 2;
-
     private final Tree tree = new Tree();
     private final Fragments steps = new Fragments();
     private final Fragments nodes = new Fragments();
@@ -22,7 +19,6 @@ final class CopiedTree
     private byte[] lastKey;
     private boolean isComplete;
     private long sequence;
-    private int clusterVersion;
     private TreeFollower follower;
 
     /** Sets the listener that receives each step once the copy is complete. Call this first. */
@@ -51,12 +47,6 @@ final class CopiedTree
     long sequence()
     {
         return sequence;
-    }
-
-    /** The {@link TreeMachine#clusterVersion} of the member that responded last. */
-    int clusterVersion()
-    {
-        return clusterVersion;
     }
 
     /** Discards the copy, so that copying starts over. */
@@ -156,7 +146,6 @@ final class CopiedTree
             }
         }
         final boolean isLast = in.readBoolean();
-        clusterVersion = in.isAtEnd() ? UNREPORTED_VERSION : in.readInt();
         if (isLast && !isFragment)
         {
             isComplete = true;

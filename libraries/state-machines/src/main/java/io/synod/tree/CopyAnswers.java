@@ -2,12 +2,12 @@
 package io.synod.tree;
 
 import java.util.Arrays;
-import java.util.function.IntSupplier;
 
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.ReplicatedStateMachine.Query;
 import io.synod.ReplicatedStateMachine.Reply;
+import io.synod.tree.upgrade.CopyVersion;
 
 /**
  * Answers the queries of processes that copy the tree. A member keeps no state for these processes: each query reports
@@ -16,7 +16,7 @@ import io.synod.ReplicatedStateMachine.Reply;
  * @param maxBytes the most bytes of steps ({@link Applied} updates) in a response. The response may carry as many bytes
  *     of tree nodes in addition.
  */
-record CopyAnswers(Tree tree, RecentSteps steps, int maxBytes, IntSupplier clusterVersion)
+record CopyAnswers(Tree tree, RecentSteps steps, int maxBytes)
 {
     /** Answers a query. If nothing has changed, may keep the query open as a long poll instead. */
     void answer(final Query asked, final Reply reply)
@@ -34,7 +34,7 @@ record CopyAnswers(Tree tree, RecentSteps steps, int maxBytes, IntSupplier clust
             final long step = query.step() == CopyQuery.NOTHING ? steps.last() : writeSteps(out, query);
             out.writeBoolean(false).writeLong(step).writeLong(tree.zxid()).writeLong(steps.digestAfter(step));
             final boolean isLast = step == steps.last() && !query.isComplete() && writeNodes(out, query);
-            out.writeBoolean(false).writeBoolean(isLast).writeInt(clusterVersion.getAsInt());
+            out.writeBoolean(false).writeBoolean(isLast).writeInt(CopyVersion.REPORTED);
         }
         reply.reply(new UnsafeBuffer(out.array()), 0, out.length());
     }

@@ -15,7 +15,7 @@ final class OpRunner
 {
     /**
      * The sender and time of a command. {@code allowsAnyDigest} relaxes the syntax check of {@code digest} identities
-     * in ACLs; see {@link TreeRequest#changeWithAnyDigest}.
+     * in ACLs; see {@link TreeRequest#change}.
      */
     record Caller(long session, List<Identity> identities, long timeMs, boolean allowsAnyDigest)
     {

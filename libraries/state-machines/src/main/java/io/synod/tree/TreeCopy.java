@@ -101,12 +101,6 @@ public final class TreeCopy implements AutoCloseable
         return copy.isComplete() && clock.nanoTime() - currentNs < maxAgeNs;
     }
 
-    /** The {@link TreeMachine#clusterVersion} of the member that answered last. Call this on the loop. */
-    public int clusterVersion()
-    {
-        return copy.clusterVersion();
-    }
-
     /** Stops copying. The loop may be shut down afterwards. */
     @Override
     public void close()

@@ -17,19 +17,6 @@ import io.synod.store.engine.ShareLimit;
  */
 final class TreeLimit extends ShareLimit
 {
-    private volatile int clusterVersion;
-
-    int clusterVersion()
-    {
-        return clusterVersion;
-    }
-
-    @Override
-    public void onClusterVersion(final int version)
-    {
-        clusterVersion = version;
-    }
-
     @Override
     public DirectBuffer authorize(
         final Caller caller,
@@ -45,14 +32,13 @@ final class TreeLimit extends ShareLimit
             refusals.accept("credentials with a prefix cannot use the ZooKeeper tree");
             return null;
         }
-        final String reason = objectionTo(caller, length == 0 ? TreeRequest.UNKNOWN : request.getByte(offset));
+        final String reason = objectionTo(caller, length == 0 ? 0 : request.getByte(offset));
         if (reason == null)
         {
             return request;
         }
         refusals.accept(reason);
-        return new UnsafeBuffer(TreeRequest.inPlaceOf(new RecordReader(request, offset, length),
-            clusterVersion >= TreeRequest.CURRENT_CLUSTER_VERSION ? TreeRequest.FORBIDDEN : TreeRequest.UNKNOWN));
+        return new UnsafeBuffer(TreeRequest.forbidden(new RecordReader(request, offset, length)));
     }
 
     /**

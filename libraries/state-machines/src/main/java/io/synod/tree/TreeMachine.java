@@ -75,7 +75,7 @@ public final class TreeMachine implements ReplicatedStateMachine
     TreeMachine(final long mostKept, final int mostSent)
     {
         recent = new RecentSteps(mostKept);
-        copies = new CopyAnswers(tree, recent, mostSent, limit::clusterVersion);
+        copies = new CopyAnswers(tree, recent, mostSent);
     }
 
     /**
@@ -95,16 +95,6 @@ public final class TreeMachine implements ReplicatedStateMachine
     public void follow(final TreeFollower newFollower)
     {
         follower = newFollower;
-    }
-
-    /**
-     * The protocol version of the oldest release among the members, as {@link StateLimit#onClusterVersion} last
-     * reported it; 0 if it is not known. Any thread may call this.
-     */
-    @Internal
-    public int clusterVersion()
-    {
-        return limit.clusterVersion();
     }
 
     @Override

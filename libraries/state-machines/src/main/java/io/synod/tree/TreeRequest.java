@@ -11,10 +11,6 @@ import io.synod.tree.TreeOp.Lifetime;
  * Commands for a {@link TreeMachine}. Each begins with a kind byte and an {@link Origin}, by which the sender
  * recognizes the command's outcome when its {@link TreeFollower} receives it. Kinds and their fields never change,
  * because members replay old logs.
- * <p>
- * Release 0.0.3 ignores bytes after the last field that it knows, and refuses unknown kinds. A command that it would
- * apply differently must not be sent until every member runs a later release. The method that builds such a command
- * says so.
  */
 @Internal
 public final class TreeRequest
@@ -40,11 +36,6 @@ public final class TreeRequest
     static final int SWEEP = 12;
     /** Is appended in place of a command that the sender's credentials do not allow. */
     static final int FORBIDDEN = 13;
-    /** No release knows this kind, so all members answer it with {@link TreeError#UNIMPLEMENTED}. */
-    static final int UNKNOWN = 0;
-
-    /** From this {@link TreeMachine#clusterVersion} on, no member runs release 0.0.3 or an earlier one. */
-    public static final int CURRENT_CLUSTER_VERSION = 3;
 
     /** The node where clients look for the members. */
     public static final String MEMBERS_PATH = "/zookeeper/config";
@@ -126,26 +117,19 @@ public final class TreeRequest
         return begin(OPEN, origin).writeBytes(password).writeInt(timeoutMs).toBytes();
     }
 
-    /** Resumes a session on another connection. */
-    public static byte[] attach(
-        final Origin origin, final long session, final byte[] password, final int timeoutMs)
-    {
-        return begin(ATTACH, origin).writeLong(session).writeBytes(password).writeInt(timeoutMs).toBytes();
-    }
-
     /**
-     * Like {@link #attach}, but fails with {@link TreeError#SESSION_MOVED} if another connection has resumed the
-     * session after the given step. A delayed request therefore cannot take the session from a newer connection. Must
-     * not be sent while a member runs release 0.0.3.
+     * Resumes a session on another connection. Fails with {@link TreeError#SESSION_MOVED} if another connection has
+     * resumed the session after the given step. A delayed request therefore cannot take the session from a newer
+     * connection.
      */
-    public static byte[] attachUnlessMoved(
+    public static byte[] attach(
         final Origin origin, final long session, final byte[] password, final int timeoutMs, final long step)
     {
         return begin(ATTACH, origin).writeLong(session).writeBytes(password).writeInt(timeoutMs).writeLong(step)
             .toBytes();
     }
 
-    /** Deletes emptied containers and expired TTL nodes. Must not be sent while a member runs release 0.0.3. */
+    /** Deletes emptied containers and expired TTL nodes. */
     public static byte[] sweep(final Origin origin)
     {
         return begin(SWEEP, origin).toBytes();
@@ -163,25 +147,15 @@ public final class TreeRequest
         return begin(CLOSE, origin).writeLong(session).writeLong(attachment).toBytes();
     }
 
-    public static byte[] change(final Origin origin, final Change change)
-    {
-        return encode(origin, change).toBytes();
-    }
-
     /**
-     * Like {@link #change}, but ACLs may contain every {@code digest} identity that ZooKeeper accepts, including one
-     * with an empty user name. Must not be sent while a member runs release 0.0.3.
+     * Applies a change. The last field allows every {@code digest} identity that ZooKeeper accepts in ACLs, including
+     * one with an empty user name. Commands in existing logs may lack that field.
      */
-    public static byte[] changeWithAnyDigest(final Origin origin, final Change change)
-    {
-        return encode(origin, change).writeBoolean(true).toBytes();
-    }
-
-    private static RecordWriter encode(final Origin origin, final Change change)
+    public static byte[] change(final Origin origin, final Change change)
     {
         return begin(CHANGE, origin).writeLong(change.session).writeLong(change.attachment)
             .writeList(change.identities, RecordWriter::writeIdentity).writeBoolean(change.isMulti)
-            .writeList(change.ops, TreeRequest::write);
+            .writeList(change.ops, TreeRequest::write).writeBoolean(true).toBytes();
     }
 
     /** Imports one part. The response reports the outcome, and the number of nodes imported from that source. */
@@ -209,20 +183,17 @@ public final class TreeRequest
         return begin(LIMIT, new Origin(0, 0)).writeInt(memberId).writeLong(bytes).toBytes();
     }
 
-    /**
-     * Builds a command of the given kind, without fields, to replace {@code command}. Keeps the origin of {@code
-     * command} if it can be read.
-     */
-    static byte[] inPlaceOf(final RecordReader command, final int kind)
+    /** Builds the {@link #FORBIDDEN} command that replaces {@code command}, with its origin if that can be read. */
+    static byte[] forbidden(final RecordReader command)
     {
         try
         {
             command.readByte();
-            return begin(kind, new Origin(command.readLong(), command.readLong())).toBytes();
+            return begin(FORBIDDEN, new Origin(command.readLong(), command.readLong())).toBytes();
         }
         catch (final MalformedRecordException ex)
         {
-            return begin(kind, new Origin(0, 0)).toBytes();
+            return begin(FORBIDDEN, new Origin(0, 0)).toBytes();
         }
     }
 

@@ -13,6 +13,6 @@
  * <dt>Advanced</dt>
  * <dd>{@link TreeMachine}</dd>
  * </dl>
- * May import: {@code io.synod} and {@code io.synod.store.engine}, nothing else of Synod.
+ * May import: {@code io.synod}, {@code io.synod.store.engine} and {@code io.synod.tree.upgrade}, nothing else of Synod.
  */
 package io.synod.tree;

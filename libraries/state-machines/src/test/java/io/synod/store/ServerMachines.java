@@ -47,7 +47,6 @@ final class ServerMachines implements ReplicatedStateMachine.Timers
     ServerMachines()
     {
         machine.onStart(this);
-        limit.onClusterVersion(TreeRequest.CURRENT_CLUSTER_VERSION);
     }
 
     static MainMachine create()
@@ -177,7 +176,8 @@ final class ServerMachines implements ReplicatedStateMachine.Timers
                     new TreeOp.Check("/a", 1)), TreeRequest.touch(ORIGIN, List.of(SESSION))),
             toTree(open, change(create("/c", Lifetime.CONTAINER), create("/c/t", Lifetime.TTL)),
                 change(new TreeOp.Delete("/c/t", -1)), TreeRequest.close(ORIGIN, SESSION, 1)),
-            toTree(open, TreeRequest.attach(ORIGIN, SESSION, PASSWORD, 400), TreeRequest.hello(ORIGIN),
+            toTree(open, TreeRequest.attach(ORIGIN, SESSION, PASSWORD, 400, Long.MAX_VALUE),
+                TreeRequest.hello(ORIGIN),
                 TreeRequest.members(ORIGIN, "server.1=a:1\n")),
             toTree(TreeRequest.importNodes(ORIGIN, new TreeRequest.Import("old", 9, 0, true, List.of(
                 new TreeRequest.ForeignNode("/i", new byte[1], Acl.OPEN, stat),

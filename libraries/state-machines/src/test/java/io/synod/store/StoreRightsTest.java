@@ -38,8 +38,6 @@ final class StoreRightsTest
 {
     private static final byte[] VALUE = {'1'};
     private static final Duration TTL = Duration.ofMinutes(1);
-    private static final int OLD_VERSION = 2;
-    private static final int NEW_VERSION = 3;
     private static final Caller SENSOR = new Caller("sensor", "", true, false, false);
     private static final Caller ANN = new Caller("ann", "t/", true, true, false);
     private static final Caller BOB = new Caller("bob", "t/", true, true, false);
@@ -92,7 +90,6 @@ final class StoreRightsTest
     @BeforeEach
     void start()
     {
-        machine.limit().onClusterVersion(NEW_VERSION);
     }
 
     private CompletableFuture<Void> send(final Caller caller, final byte[] command)
@@ -309,23 +306,16 @@ final class StoreRightsTest
     }
 
     @Test
-    void leasesOutliveARollingUpgrade() throws IOException
+    void onlyAStoredCommandClaimsAnOwnerlessLeaseWithoutKeys()
     {
-        machine.limit().onClusterVersion(OLD_VERSION);
-        final long empty = grant(ANN);
-        assertArrayEquals(Request.grant(0, TTL.toNanos()), logged, "what older members can apply");
-        final long withKey = grant(ANN);
-        put(ANN, "t/lock", withKey).join();
-        final long outside = grant(SERVICE);
-        put(SERVICE, "other", outside).join();
-        assertEquals(1, snapshot()[0], "a format that older members can read");
+        final long empty = grant(SERVICE);
+        assertIsForeign(ANN, empty);
 
-        machine.limit().onClusterVersion(NEW_VERSION);
-        assertIsOwn(ANN, empty);
-        assertIsOwn(ANN, withKey);
+        final DirectBuffer renewal = new UnsafeBuffer(Request.of(Request.RENEW, empty));
+        log.submit(Request.ofTenant(new Tenant("ann", "t/", true), renewal, 0, renewal.capacity())).join();
+
         assertIsForeign(BOB, empty);
-        assertIsForeign(BOB, withKey);
-        assertIsForeign(ANN, outside);
+        assertIsOwn(ANN, empty);
     }
 
     @Test
@@ -343,7 +333,6 @@ final class StoreRightsTest
     {
         machine = StoreMachine.withLimit(10_000);
         machine.limit().onStart(0, 1L << 30);
-        machine.limit().onClusterVersion(NEW_VERSION);
         log = new DirectLog(machine);
         final long lease = grant(ANN);
         send(ANN, Request.of(Txn.of(Op.put("t/long", new byte[20_000])))).join();

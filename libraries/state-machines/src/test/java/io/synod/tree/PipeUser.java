@@ -54,7 +54,7 @@ final class PipeUser implements Program
         pipe = PIPE + host.number() + "-" + Integer.toHexString(host.random().nextInt()) + "-";
         number = 0;
         final byte[] command = session == 0 ? TreeRequest.open(origin(), PASSWORD, TIMEOUT_MS) :
-            TreeRequest.attach(origin(), session, PASSWORD, TIMEOUT_MS);
+            TreeRequest.attach(origin(), session, PASSWORD, TIMEOUT_MS, Long.MAX_VALUE);
         return host.log().submit(command).handle((answer, lost) -> answer).thenCompose(answer ->
         {
             if (answer != null)

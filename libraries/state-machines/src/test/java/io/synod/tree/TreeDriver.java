@@ -127,7 +127,7 @@ final class TreeDriver implements ReplicatedStateMachine.Timers, TreeFollower
     Client attach(final Client client, final int lastOfPassword)
     {
         final Position position = apply(TreeRequest.attach(
-            origin(), client.session, new byte[]{1, 2, (byte)lastOfPassword}, TIMEOUT_MS));
+            origin(), client.session, new byte[]{1, 2, (byte)lastOfPassword}, TIMEOUT_MS, Long.MAX_VALUE));
         return new Client(client.session, position.step());
     }
 

@@ -41,7 +41,6 @@ class TreeRightsTest
     @Test
     void eachKindOfCommandNeedsItsRight()
     {
-        host.machine.limit().onClusterVersion(TreeRequest.CURRENT_CLUSTER_VERSION);
         for (int kind = Byte.MIN_VALUE; kind <= Byte.MAX_VALUE; kind++)
         {
             final byte[] command = TreeRequest.hello(ORIGIN);
@@ -73,7 +72,6 @@ class TreeRightsTest
         assertEquals(TreeError.NO_AUTH, errorOf(APPENDER, new byte[0]));
     }
 
-    /** While older members may exist, the refusal is a command that they answer in the same way. */
     @Test
     void withoutReadAnAnswerDoesNotRevealWhetherANodeExists()
     {
@@ -83,7 +81,7 @@ class TreeRightsTest
         {
             final byte[] check = TreeRequest.change(ORIGIN, new TreeRequest.Change(client.session(),
                 client.attachment(), TreeDriver.NOBODY, false, List.of(new TreeOp.Check(path, 0))));
-            assertEquals(TreeError.UNIMPLEMENTED, errorOf(APPENDER, check));
+            assertEquals(TreeError.NO_AUTH, errorOf(APPENDER, check));
             assertEquals(path.equals("/there") ? TreeError.OK : TreeError.NO_NODE, errorOf(GATEWAY, check));
         }
     }

@@ -89,9 +89,6 @@ public final class GatewayOptions
     public static final Option<Integer> KAFKA_DEFAULT_PARTITIONS = add(Option.of("kafka.defaultPartitions", COUNT,
         "Partitions of a topic whose creator names no number.")
         .byDefault(1).range("1", "1024"));
-    public static final Option<Boolean> KAFKA_ACCEPT_COMPACTED = add(Option.of("kafka.acceptCompacted", BOOLEAN,
-        "Deprecated. Lets a topic that is not compacted have `cleanup.policy=compact`, without effect.")
-        .byDefault(false));
     public static final Option<Grants> KAFKA_ANONYMOUS_GRANTS = add(Option.of("kafka.anonymousGrants",
         new OptionType<>("grants, separated by spaces", GatewayOptions::parseGrants, Grants::toString),
         "What clients may do without authenticating.")

@@ -16,9 +16,7 @@ import picocli.CommandLine.Parameters;
 import io.synod.LogInfo;
 import io.synod.NamedLogs;
 import io.synod.StateMachineFault;
-import io.synod.SynodException;
 import io.synod.catalog.ImportSource;
-import io.synod.failure.Reason;
 import io.synod.journal.StorageFault;
 import io.synod.protocol.ConfigException;
 import io.synod.spi.Seal;
@@ -28,7 +26,6 @@ import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.LogsTool;
 import io.synod.tools.cli.Mistakes;
 import io.synod.topics.compaction.Compaction;
-import io.synod.topics.format.StoredBatch;
 import io.synod.topics.format.TopicLogs;
 import io.synod.topics.format.TopicParts;
 import io.synod.transport.aeron.Credentials;
@@ -146,7 +143,7 @@ public final class TopicCompactCommand extends LogsTool
             throw new ConfigException(directory + " has the backup of an earlier conversion: delete it, or choose " +
                 "another directory with --backup");
         }
-        requireSupport();
+        requireRights();
         if (!files.isUnfinished() && !live.missing().isEmpty())
         {
             final String problem = live.isAbsent() ? "does not exist" : "lacks the log " + live.missing().get(0);
@@ -170,17 +167,12 @@ public final class TopicCompactCommand extends LogsTool
     }
 
     /** Checks what would otherwise fail only after the drop. */
-    private void requireSupport() throws InterruptedException
+    private void requireRights() throws InterruptedException
     {
         final Party party = Credentials.party(config().transport());
         for (final Right right : List.of(Right.ADMINISTER, Right.APPEND, Right.READ))
         {
             party.on(names.prefix()).require(right);
-        }
-        if (!await(logs().isUpgradedTo(StoredBatch.SINCE_VERSION)))
-        {
-            throw new SynodException(Reason.UNSUPPORTED, "a topic can be compacted only if all members run release " +
-                "0.3.0 or later: upgrade them, and start or remove any member that is down");
         }
     }
 

@@ -21,10 +21,7 @@ import io.etcd.jetcd.api.Permission;
 import io.etcd.jetcd.api.Role;
 import io.etcd.jetcd.api.User;
 import io.grpc.Channel;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 
-import io.synod.etcd.http.ErrorTexts;
 import io.synod.etcd.snapshot.EtcdUsers;
 import io.synod.protocol.ConfigException;
 
@@ -46,7 +43,6 @@ record UserImport(Channel channel, String endpoint)
         if (!found.isEmpty())
         {
             checkHasNoUsers();
-            checkTakesHashes();
             found.roles().forEach(this::add);
             found.users().forEach(this::add);
         }
@@ -78,31 +74,6 @@ record UserImport(Channel channel, String endpoint)
             throw new ConfigException("the cluster at " + endpoint + " already has users or roles, and so has the " +
                 "snapshot: import into a new cluster, or add --without-users to keep the cluster's users");
         }
-    }
-
-    /**
-     * Detects a gateway of Synod 0.0.3, which ignores password hashes and would give every user the empty password. The
-     * probe adds a user with no name and an invalid hash: 0.0.3 rejects the name, and later releases reject the hash.
-     */
-    private void checkTakesHashes()
-    {
-        try
-        {
-            auth(channel).userAdd(AuthUserAddRequest.newBuilder().setUnknownFields(hash(ZERO)).build());
-        }
-        catch (final StatusRuntimeException ex)
-        {
-            if (ex.getStatus().getCode() != Status.Code.INVALID_ARGUMENT)
-            {
-                throw ex;
-            }
-            if (ErrorTexts.rejectsHash(ex))
-            {
-                return;
-            }
-        }
-        throw new ConfigException("the gateway at " + endpoint + " is too old to import users: upgrade it, or add " +
-            "--without-users to import only keys and leases");
     }
 
     private static UnknownFieldSet hash(final ByteString hashed)

@@ -18,10 +18,4 @@ public final class ErrorTexts
     {
         return String.valueOf(Status.fromThrowable(error).getDescription()).endsWith("user name is empty");
     }
-
-    /** Whether a gateway rejected a password hash. A 0.0.3 gateway ignores hashes. */
-    public static boolean rejectsHash(final Throwable error)
-    {
-        return String.valueOf(Status.fromThrowable(error).getDescription()).contains("hashedPassword");
-    }
 }

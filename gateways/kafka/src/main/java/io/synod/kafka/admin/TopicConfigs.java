@@ -183,8 +183,8 @@ final class TopicConfigs
         {
             return value.isEmpty() ? "a compacted topic needs the policy compact, delete, or both" : null;
         }
-        // Release 0.2.0 may have accepted the policy for this topic, without compacting it.
-        return !hasPolicy("compact") || policy.acceptsCompacted() ||
+        // An existing topic may have the policy without being compacted, and must stay alterable.
+        return !hasPolicy("compact") ||
             TopicLogs.config(options, CLEANUP_POLICY.key).orElse("").contains("compact") ? null :
             "the topic was created without compaction. Convert it with 'synod topic compact NAME'";
     }

@@ -5,10 +5,9 @@ package io.synod.kafka.admin;
  * The gateway's options for topics.
  *
  * @param partitions the default number of partitions for a new topic.
- * @param createsTopics    whether a Metadata request creates a missing topic.
- * @param acceptsCompacted whether a topic that cannot be compacted may have that policy, as in release 0.2.0.
+ * @param createsTopics whether a Metadata request creates a missing topic.
  * @param maxRecordBytes the default of {@code max.message.bytes}.
  */
-public record TopicPolicy(int partitions, boolean createsTopics, boolean acceptsCompacted, int maxRecordBytes)
+public record TopicPolicy(int partitions, boolean createsTopics, int maxRecordBytes)
 {
 }

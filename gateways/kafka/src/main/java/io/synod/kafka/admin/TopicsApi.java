@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
@@ -25,18 +24,14 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 import io.synod.LogOptions;
-import io.synod.failure.Reason;
 import io.synod.kafka.cluster.Brokers;
 import io.synod.kafka.cluster.KafkaTopic;
 import io.synod.kafka.cluster.TopicCache;
 import io.synod.kafka.cluster.TopicNames;
 import io.synod.kafka.protocol.Access;
 import io.synod.kafka.protocol.Apis;
-import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.kafka.protocol.Request;
 import io.synod.node.SynodNode;
-import io.synod.support.Causes;
-import io.synod.topics.Topic;
 import io.synod.topics.Topics;
 import io.synod.topics.compaction.Compaction;
 import io.synod.topics.format.TopicLogs;
@@ -104,30 +99,19 @@ public final class TopicsApi
                 // The client may be repeating a creation that was interrupted. The lookup completes that creation.
                 return cache.lookUp(name).handle((found, ex) -> alreadyExists(topic));
             }
-            final LogOptions options = brokers.withTopicId(optionsOf(topic));
+            final LogOptions options = KafkaTopic.withNewId(optionsOf(topic));
             final int partitions =
                 checkPartitions(topic.numPartitions() == USE_DEFAULT ? policy.partitions() : topic.numPartitions());
             if (validateOnly)
             {
                 return CompletableFuture.completedFuture(resultOf(partitions, options));
             }
-            return topics.create(name, partitions, options).exceptionally(this::retryIfReleaseIsUnknown)
-                .thenCompose(created -> cache.lookUp(name))
+            return topics.create(name, partitions, options).thenCompose(created -> cache.lookUp(name))
                 .thenCombine(brokers.store(), (created, store) ->
                 // Another client may have created the topic at the same moment, with another id or configs.
                 options.unmetBy(created.partitions().get(0).options()).isEmpty() ?
                 resultOf(partitions, options).setTopicId(created.id(store.clusterId())) : alreadyExists(topic));
         });
-    }
-
-    /** Clients give up at {@code UNSUPPORTED_VERSION}, which is wrong while a member has merely not responded yet. */
-    private Topic retryIfReleaseIsUnknown(final Throwable failure)
-    {
-        if (KafkaErrors.reasonOf(failure) == Reason.UNSUPPORTED && !cache.hasOlderMember())
-        {
-            throw Errors.REQUEST_TIMED_OUT.exception(KafkaErrors.messageOf(failure));
-        }
-        throw new CompletionException(Causes.unwrapAll(failure));
     }
 
     private static CreatableTopicResult alreadyExists(final CreatableTopic topic)
@@ -149,7 +133,7 @@ public final class TopicsApi
                 "the replication factor must be from 1 to " + LogOptions.MAX_REPLICAS + ", or -1 for the default");
         }
         final LogOptions plain = LogOptions.defaults().withReplicas(replicas);
-        final boolean isCompacted = (!cache.hasOlderMember() || !policy.acceptsCompacted()) &&
+        final boolean isCompacted =
             topic.configs().stream().anyMatch(config -> TopicConfigs.asksForCompaction(config.name(), config.value()));
         final TopicConfigs configs = new TopicConfigs(policy, isCompacted ? Compaction.on(plain) : plain);
         topic.configs().forEach(config -> configs.set(TopicConfig.named(config.name()), config.value()));

@@ -12,14 +12,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
 
 import io.synod.Consistency;
-import io.synod.LogOptions;
 import io.synod.NamedLogs;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.kafka.protocol.KafkaErrors;
+import io.synod.kafka.upgrade.EpochsKey;
 import io.synod.store.KeyRange;
 import io.synod.store.KeyValue;
 import io.synod.store.Op;
@@ -38,8 +37,6 @@ import io.synod.support.Daemon;
 public final class Brokers implements AutoCloseable
 {
     private static final String PREFIX = "brokers/";
-    /** The suffix of a second key, with which a gateway announces leader epochs. Release 0.2.0 ignores it. */
-    private static final String EPOCHS = "/epochs";
     private static final Duration LEASE_TTL = Duration.ofSeconds(6);
     private static final long RENEWAL_MS = 1000;
     private static final long RETRY_MS = 250;
@@ -48,7 +45,6 @@ public final class Brokers implements AutoCloseable
 
     private final NamedLogs logs;
     private final Broker self;
-    private final BooleanSupplier areMembersUpgraded;
     private final Thread thread = new Daemon("synod-kafka-brokers").newThread(this::run);
     private final CompletableFuture<Void> registered = new CompletableFuture<>();
     private final PortChecks ports = new PortChecks();
@@ -60,12 +56,9 @@ public final class Brokers implements AutoCloseable
     private long lease;
     private volatile long registeredUntilNs = System.nanoTime();
     private volatile NavigableMap<Integer, Broker> brokers;
-    private volatile boolean haveEpochs;
 
-    /** {@code areMembersUpgraded} says whether the cluster refuses members of releases before 0.3.0. */
-    public Brokers(final NamedLogs logs, final Broker self, final BooleanSupplier areMembersUpgraded)
+    public Brokers(final NamedLogs logs, final Broker self)
     {
-        this.areMembersUpgraded = areMembersUpgraded;
         this.logs = logs;
         this.self = self;
         brokers = new TreeMap<>(Map.of(self.id(), self));
@@ -96,27 +89,6 @@ public final class Brokers implements AutoCloseable
         final Broker broker = brokers.get(id);
         return broker != null && System.nanoTime() - registeredUntilNs < 0 &&
             (id == self.id() || ports.isListening(broker));
-    }
-
-    /**
-     * Returns the leader epoch to report: -1 until all running gateways know epochs. Clients would otherwise ignore the
-     * metadata of the older gateways.
-     */
-    public int reported(final int epoch)
-    {
-        return haveEpochs ? epoch : -1;
-    }
-
-    /** Whether no gateway of release 0.2.0 is running. It is false until this gateway has registered. */
-    public boolean areUpgraded()
-    {
-        return haveEpochs;
-    }
-
-    /** Returns the options for a new topic, with a random id unless an older gateway would report another. */
-    public LogOptions withTopicId(final LogOptions options)
-    {
-        return haveEpochs ? KafkaTopic.withNewId(options) : options;
     }
 
     /** Completes when this gateway is registered for the first time. */
@@ -211,7 +183,7 @@ public final class Brokers implements AutoCloseable
         long askedNs = System.nanoTime();
         final long granted = shared.leaseTable().grant(0, LEASE_TTL).get();
         lease = granted;
-        shared.commit(Txn.of(Op.put(PREFIX + self.id() + EPOCHS, new byte[0]).withLease(granted),
+        shared.commit(Txn.of(Op.put(EpochsKey.of(PREFIX + self.id()), new byte[0]).withLease(granted),
             Op.put(PREFIX + self.id(), self.address()).withLease(granted))).get();
         final ReadResult listed = shared.read(Op.list(KeyRange.prefix(PREFIX)), Consistency.LINEARIZABLE).get();
         final Map<String, String> addresses = new HashMap<>();
@@ -261,13 +233,7 @@ public final class Brokers implements AutoCloseable
         final NavigableMap<Integer, Broker> all = new TreeMap<>();
         addresses.forEach((key, address) -> Broker.parse(key.substring(PREFIX.length()), address)
             .ifPresent(broker -> all.put(broker.id(), broker)));
-        if (areMembersUpgraded.getAsBoolean())
-        {
-            // The gateway of a refused member can still register, as a client of the others.
-            all.keySet().removeIf(id -> !addresses.containsKey(PREFIX + id + EPOCHS));
-        }
         all.put(self.id(), self);
-        haveEpochs = all.keySet().stream().allMatch(id -> addresses.containsKey(PREFIX + id + EPOCHS));
         brokers = all;
     }
 

@@ -27,7 +27,7 @@ public record KafkaTopic(String name, List<LogInfo> partitions)
     private static final Pattern HEX = Pattern.compile("[0-9a-f]{1,16}");
 
     /** Adds a random id to the options of a new topic. */
-    static LogOptions withNewId(final LogOptions options)
+    public static LogOptions withNewId(final LogOptions options)
     {
         return options.withProperty(TopicLogs.KAFKA_ID, Long.toHexString(Uuid.randomUuid().getMostSignificantBits()));
     }
@@ -47,7 +47,7 @@ public record KafkaTopic(String name, List<LogInfo> partitions)
 
     /**
      * Returns the topic id that Kafka clients see. A topic that is deleted and recreated gets a new id. The cluster's
-     * id stands in for the random half if the topic was not created by a gateway, or by one of release 0.2.0.
+     * id stands in for the random half if the topic has none, as when no gateway has created it.
      */
     public Uuid id(final Uuid clusterId)
     {

@@ -65,24 +65,6 @@ public final class Leaders
             .orElseGet(() -> (log.replicas().contains(self) ? brokerOf(log, NONE) : substituteFor(log)) == self);
     }
 
-    /** See {@link Brokers#areUpgraded}. */
-    public boolean areGatewaysUpgraded()
-    {
-        return brokers.areUpgraded();
-    }
-
-    /** Completes once {@link #areGatewaysUpgraded} is known. See {@link Brokers#store} for the timeout. */
-    public CompletableFuture<?> registered()
-    {
-        return brokers.store();
-    }
-
-    /** See {@link Brokers#reported}. */
-    public int reported(final int epoch)
-    {
-        return brokers.reported(epoch);
-    }
-
     /** The id of the broker that serves a log, or {@link #NONE}. */
     public CompletableFuture<Integer> brokerOf(final LogInfo log)
     {
@@ -120,8 +102,7 @@ public final class Leaders
     {
         final boolean mayElect =
             2 * log.replicas().stream().filter(brokers.all()::containsKey).count() > log.replicas().size();
-        return (leader != NONE || mayElect) && log.replicas().contains(wanted) && brokers.areUpgraded() &&
-            brokers.isAlive(wanted);
+        return (leader != NONE || mayElect) && log.replicas().contains(wanted) && brokers.isAlive(wanted);
     }
 
     private int substituteFor(final LogInfo log)

@@ -231,7 +231,7 @@ public final class MetadataApi
         final Map<Boolean, List<Integer>> byGateway =
             log.replicas().stream().collect(Collectors.partitioningBy(brokers.all()::containsKey));
         return new MetadataResponsePartition().setPartitionIndex(index).setLeaderId(broker)
-            .setLeaderEpoch(brokers.reported(history.epochs().current()))
+            .setLeaderEpoch(history.epochs().current())
             .setErrorCode((broker == Leaders.NONE ? Errors.LEADER_NOT_AVAILABLE : Errors.NONE).code())
             .setReplicaNodes(log.replicas()).setIsrNodes(byGateway.get(true)).setOfflineReplicas(byGateway.get(false));
     }

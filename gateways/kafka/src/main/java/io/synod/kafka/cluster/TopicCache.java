@@ -25,7 +25,6 @@ import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.spi.LocalCatalog;
 import io.synod.spi.PartitionMarks;
 import io.synod.topics.Topics;
-import io.synod.topics.format.StoredBatch;
 import io.synod.topics.format.TopicLogs;
 import io.synod.topics.format.TopicParts;
 
@@ -268,22 +267,10 @@ public final class TopicCache
         return Optional.ofNullable(TopicLogs.configsOf(optionsOf(partition.info())).get(key));
     }
 
-    /** Whether the partition's topic stores batches now, and all members can read them. */
+    /** Whether the partition's topic stores batches now. */
     public boolean storesBatches(final Partition partition)
     {
-        return TopicLogs.storesBatches(optionsOf(partition.info())) && areMembersUpgraded();
-    }
-
-    /** Whether all members are known to run release 0.3.0 or later. */
-    public boolean areMembersUpgraded()
-    {
-        return catalog.featureLevel() >= StoredBatch.SINCE_VERSION;
-    }
-
-    /** Whether a member is known to run a release before 0.3.0. */
-    public boolean hasOlderMember()
-    {
-        return catalog.hasMemberBefore(StoredBatch.SINCE_VERSION);
+        return TopicLogs.storesBatches(optionsOf(partition.info()));
     }
 
     /** Returns a log's options from the member's copy of the catalog, which may be newer than the argument. */

@@ -39,7 +39,6 @@ public final class KafkaMemberGateway implements MemberGateway
         config = KafkaGatewayConfig.at(address)
             .withAutoCreateTopics(options.get(GatewayOptions.KAFKA_AUTO_CREATE_TOPICS))
             .withDefaultPartitions(options.get(GatewayOptions.KAFKA_DEFAULT_PARTITIONS))
-            .withAcceptCompacted(options.get(GatewayOptions.KAFKA_ACCEPT_COMPACTED))
             .withOpen(options.get(GatewayOptions.KAFKA_OPEN))
             .withMaxConnections(options.get(GatewayOptions.KAFKA_MAX_CONNECTIONS))
             .withProducerExpiry(Duration.ofNanos(options.get(GatewayOptions.KAFKA_PRODUCER_EXPIRY)));

@@ -60,12 +60,6 @@ record FindCoordinatorApi(Brokers brokers, Leaders leaders)
         {
             return failure(key, Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, Sender.NEEDED_GRANT);
         }
-        if (!isGroup && broker.isPresent() && !brokers.areUpgraded())
-        {
-            // A gateway of release 0.2.0 would answer the producer with a fatal authorization error.
-            return failure(key, Errors.COORDINATOR_NOT_AVAILABLE,
-                "transactions wait until all Kafka gateways run release 0.3.0 or later");
-        }
         if (isGroup && request.data().keyType() != GROUP)
         {
             return failure(key, Errors.UNSUPPORTED_VERSION,

@@ -125,12 +125,6 @@ final class GatewayContext implements CoordinatorContext
     }
 
     @Override
-    public boolean isUpgraded()
-    {
-        return leaders.areGatewaysUpgraded() && topics.areMembersUpgraded();
-    }
-
-    @Override
     public long commitsPausedUntilMs()
     {
         return TransactionKeys.pausedUntilMs(topics.optionsOf(brokers.store().join().info()));

@@ -387,8 +387,8 @@ final class BatchWriter
         }
         if (reason == Reason.UNSUPPORTED)
         {
-            // Some member is not known to support log producers: it is not upgraded yet, or has not been heard from.
-            // Both are temporary, so return a retriable error.
+            // A leader of 1.1.0 opens no log producer until it has heard from all members. That is temporary,
+            // so return a retriable error.
             return Errors.NOT_ENOUGH_REPLICAS.exception(KafkaErrors.messageOf(failure));
         }
         return reason == Reason.PRODUCER_FENCED || reason == Reason.PRODUCER_EXPIRED ?

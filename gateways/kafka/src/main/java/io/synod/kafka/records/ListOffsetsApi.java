@@ -97,7 +97,7 @@ public final class ListOffsetsApi implements AutoCloseable
                 .whenComplete((found, ex) -> onResult(request, query, found, ex)).thenApply(found ->
                 response.setOffset(found.offset()).setTimestamp(found.timestampMs()).setLeaderEpoch(
                 found.offset() < 0 || request.version() < FIRST_WITH_EPOCH ? -1 :
-                leaders.reported(history.epochs().epochAt(found.offset()))));
+                history.epochs().epochAt(found.offset())));
         }).exceptionally(ex -> response.setErrorCode(errorOf(ex).code()));
     }
 

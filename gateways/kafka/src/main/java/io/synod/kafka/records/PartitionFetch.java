@@ -242,7 +242,7 @@ final class PartitionFetch
             {
                 final int epoch = history.epochs().epochAt(cursor.currentOffset());
                 epochEnd = history.epochs().endOf(epoch);
-                records = new FetchedRecords(context.leaders().reported(epoch), this::capacityFor);
+                records = new FetchedRecords(epoch, this::capacityFor);
             }
             return true;
         }

@@ -186,13 +186,8 @@ public final class ProduceApi implements AutoCloseable
         {
             throw Errors.TOPIC_AUTHORIZATION_FAILED.exception();
         }
-        // Batches and single records are divided among entries at different places. So the choice between them waits
-        // for the registration: otherwise a resent batch might not match its first attempt.
-        final CompletableFuture<?> registered = leaders.registered();
-        final CompletableFuture<Partition> found = request.data().transactionalId() == null ?
+        return request.data().transactionalId() == null ?
             topics.partition(name, index) : topics.partition(name, index).thenCompose(this::readyForTransactions);
-        return registered.isDone() ? found : found.thenCompose(
-            partition -> topics.storesBatches(partition) ? registered.thenApply(done -> partition) : found);
     }
 
     /** Makes the members refuse readers that cannot read transactions, unless they do so already. */
@@ -249,7 +244,7 @@ public final class ProduceApi implements AutoCloseable
         final LogOptions options = topics.optionsOf(partition.info());
         final Batch batch = (isTransactional ? taggedParser : parser).parse(part.data.records(), request.version(),
             TimestampLead.of(options).maxTimestampMs(leaders.latestTimeMs()),
-            leaders.areGatewaysUpgraded() && topics.storesBatches(partition),
+            topics.storesBatches(partition),
             Compaction.isOn(partition.info().options()) && Compaction.removesKeys(options));
         if (isTransactional)
         {
@@ -292,7 +287,7 @@ public final class ProduceApi implements AutoCloseable
 
     /**
      * Applies {@code max.message.bytes} to a batch as it was sent. The default applies only to batches with a large
-     * record, because release 0.2.0 accepts all others.
+     * record.
      */
     private void checkSize(final Partition partition, final int bytes, final boolean hasLargeRecord)
     {
@@ -302,10 +297,6 @@ public final class ProduceApi implements AutoCloseable
         {
             throw Errors.MESSAGE_TOO_LARGE.exception(
                 "the batch has " + bytes + " bytes, and the topic's max.message.bytes is " + limit);
-        }
-        if (hasLargeRecord && !leaders.areGatewaysUpgraded())
-        {
-            throw Errors.NOT_ENOUGH_REPLICAS.exception("a gateway of release 0.2.0 could not read a large record");
         }
     }
 

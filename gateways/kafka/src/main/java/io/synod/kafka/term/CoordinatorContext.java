@@ -62,12 +62,6 @@ public interface CoordinatorContext
         return List.of();
     }
 
-    /** Whether all members and gateways can read the commands of transactions. */
-    default boolean isUpgraded()
-    {
-        return true;
-    }
-
     /** The {@link #timeMs} until which a backup has asked commits to wait. */
     default long commitsPausedUntilMs()
     {

@@ -116,12 +116,6 @@ public final class TransactionCoordinator
         {
             throw Errors.INVALID_TRANSACTION_TIMEOUT.exception();
         }
-        // Transactions that release 0.3.0 has begun to serve continue, even if a member is down during the upgrade.
-        if (!term.context.isUpgraded() && table.isEmpty())
-        {
-            term.context.warn("Kafka producers wait for transactions until all members run release 0.3.0 or later");
-            throw Errors.COORDINATOR_LOAD_IN_PROGRESS.exception();
-        }
         if (table.isEmpty() && !isProtected)
         {
             return protectStore().thenCompose(done -> init(sender, timeoutMs));

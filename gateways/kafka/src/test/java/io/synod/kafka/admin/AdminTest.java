@@ -79,7 +79,7 @@ final class AdminTest
     static void start() throws Exception
     {
         cluster = new KafkaCluster(Steady.of(LocalCluster.builder(2)::option).namedLogs().start(),
-            config -> config.withDefaultPartitions(2).withAcceptCompacted(true));
+            config -> config.withDefaultPartitions(2));
         admin = cluster.admin("default.api.timeout.ms", "120000");
         raw = cluster.raw(1);
     }
@@ -174,21 +174,21 @@ final class AdminTest
     {
         create(new NewTopic("altered", 2, (short)1).configs(Map.of("segment.ms", "5"))).all().get();
         edit("altered", OpType.SET, "retention.bytes", "1000").get();
-        edit("altered", OpType.APPEND, "cleanup.policy", "compact").get();
         edit("altered", OpType.DELETE, "segment.ms", null).get();
         edit("altered", OpType.DELETE, "errors.deadletterqueue.group.enable", null).get();
         admin.createPartitions(Map.of("altered", NewPartitions.increaseTo(3))).all().get();
         for (final LogInfo log : logsOf("altered").subList(0, 3))
         {
             assertEquals(1000 + (16 << 20), log.options().retentionMaxBytes().orElseThrow());
-            assertEquals(Map.of("cleanup.policy", "delete,compact", "retention.bytes", "1000"),
-                TopicLogs.configsOf(log.options()));
+            assertEquals(Map.of("retention.bytes", "1000"), TopicLogs.configsOf(log.options()));
         }
         assertEquals(2, cluster.producer().send(new ProducerRecord<>("altered", 2, "k", "v")).get().partition());
 
-        edit("altered", OpType.SUBTRACT, "cleanup.policy", "delete").get();
-        assertEquals("compact", configOf("altered", "cleanup.policy"));
-        assertTrue(logsOf("altered").get(2).options().retentionMaxBytes().isEmpty());
+        create(new NewTopic("policies", 1, (short)1).configs(Map.of("cleanup.policy", "compact"))).all().get();
+        edit("policies", OpType.APPEND, "cleanup.policy", "delete").get();
+        assertEquals("compact,delete", configOf("policies", "cleanup.policy"));
+        edit("policies", OpType.SUBTRACT, "cleanup.policy", "compact").get();
+        assertEquals("delete", configOf("policies", "cleanup.policy"));
     }
 
     @Test

@@ -25,13 +25,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** How Kafka's topic configs translate to a topic's options, and back. */
 final class TopicConfigsTest
 {
-    private static final TopicPolicy STRICT = new TopicPolicy(1, true, false, 1 << 20);
-    private static final TopicPolicy LENIENT = new TopicPolicy(1, true, true, 1 << 20);
+    private static final TopicPolicy POLICY = new TopicPolicy(1, true, 1 << 20);
     private static final long MARGIN = 16 << 20;
 
-    private static LogOptions apply(final TopicPolicy policy, final LogOptions options, final String settings)
+    private static LogOptions apply(final LogOptions options, final String settings)
     {
-        final TopicConfigs configs = new TopicConfigs(policy, options);
+        final TopicConfigs configs = new TopicConfigs(POLICY, options);
         for (final String setting : settings.split(" "))
         {
             final String[] parts = setting.split("=", 2);
@@ -40,14 +39,20 @@ final class TopicConfigsTest
         return configs.toOptions();
     }
 
+    /** An existing topic that has the policy, although it is not compacted. */
+    private static LogOptions withPolicyOnly()
+    {
+        return TopicLogs.withConfigs(LogOptions.defaults(), Map.of("cleanup.policy", "compact"));
+    }
+
     private static LogOptions create(final String settings)
     {
-        return apply(LENIENT, LogOptions.defaults(), settings);
+        return apply(LogOptions.defaults(), settings);
     }
 
     private static String read(final LogOptions options, final TopicConfig config)
     {
-        return new TopicConfigs(STRICT, options).get(config);
+        return new TopicConfigs(POLICY, options).get(config);
     }
 
     @Test
@@ -65,7 +70,7 @@ final class TopicConfigsTest
     void noLimitKeepsEverythingAndReadsBackAsWritten(final String none)
     {
         final LogOptions options = apply(
-            STRICT, create("retention.ms=1 retention.bytes=1"), "retention.ms=" + none + " retention.bytes=" + none);
+            create("retention.ms=1 retention.bytes=1"), "retention.ms=" + none + " retention.bytes=" + none);
         assertTrue(options.retentionAge().isEmpty() && options.retentionMaxBytes().isEmpty());
         assertEquals(none + none, read(options, RETENTION_MS) + read(options, RETENTION_BYTES));
     }
@@ -73,21 +78,20 @@ final class TopicConfigsTest
     @Test
     void aCompactedTopicKeepsEveryRecordUnlessItsPolicyAlsoDeletes()
     {
-        final LogOptions compacted = create("cleanup.policy=compact retention.ms=5 retention.bytes=5");
+        final LogOptions compacted = apply(withPolicyOnly(), "retention.ms=5 retention.bytes=5");
         assertTrue(compacted.retentionAge().isEmpty() && compacted.retentionMaxBytes().isEmpty());
         assertEquals("5", read(compacted, RETENTION_MS));
 
-        final LogOptions both = apply(LENIENT, compacted, "cleanup.policy=compact,delete");
+        final LogOptions both = apply(compacted, "cleanup.policy=compact,delete");
         assertEquals(Optional.of(Duration.ofMillis(5)), both.retentionAge());
-        assertEquals(Optional.empty(), apply(LENIENT, both, "cleanup.policy=compact").retentionAge());
-        assertEquals("compact", read(apply(STRICT, compacted, "cleanup.policy=compact"), TopicConfig.CLEANUP_POLICY));
+        assertEquals(Optional.empty(), apply(both, "cleanup.policy=compact").retentionAge());
+        assertEquals("compact", read(apply(compacted, "cleanup.policy=compact"), TopicConfig.CLEANUP_POLICY));
     }
 
     @Test
-    void aTopicThatWasAcceptedWithoutCompactionStaysAlterableWithoutTheOption()
+    void aTopicThatWasAcceptedWithoutCompactionStaysAlterable()
     {
-        final LogOptions both =
-            apply(STRICT, create("cleanup.policy=compact"), "cleanup.policy=compact,delete retention.ms=5");
+        final LogOptions both = apply(withPolicyOnly(), "cleanup.policy=compact,delete retention.ms=5");
 
         assertEquals(Optional.of(Duration.ofMillis(5)), both.retentionAge());
         assertEquals(Optional.empty(), both.machine());
@@ -96,7 +100,7 @@ final class TopicConfigsTest
     @Test
     void aCompactedTopicKeepsItsRetentionOutOfItsLog()
     {
-        final LogOptions stored = Compaction.stored(apply(STRICT, Compaction.on(LogOptions.defaults()),
+        final LogOptions stored = Compaction.stored(apply(Compaction.on(LogOptions.defaults()),
             "cleanup.policy=delete,compact retention.ms=5 retention.bytes=-7"));
 
         assertEquals(Optional.empty(), stored.retentionAge());
@@ -108,7 +112,7 @@ final class TopicConfigsTest
     @Test
     void aResetOfThePolicyStopsTheCompactionAsInKafka()
     {
-        final TopicConfigs configs = new TopicConfigs(STRICT, Compaction.on(LogOptions.defaults()));
+        final TopicConfigs configs = new TopicConfigs(POLICY, Compaction.on(LogOptions.defaults()));
         configs.reset(TopicConfig.CLEANUP_POLICY);
 
         assertFalse(Compaction.removesKeys(configs.toOptions()));
@@ -121,7 +125,7 @@ final class TopicConfigsTest
         final LogOptions changed = create("retention.ms=5 retention.bytes=5").withRetentionAge(Duration.ofSeconds(2))
             .withoutRetentionMaxBytes();
         assertEquals("2000", read(changed, RETENTION_MS));
-        assertFalse(new TopicConfigs(STRICT, changed).isSet(RETENTION_BYTES));
+        assertFalse(new TopicConfigs(POLICY, changed).isSet(RETENTION_BYTES));
         assertEquals("700", read(LogOptions.defaults().withRetentionBytes(700), RETENTION_BYTES));
     }
 
@@ -129,15 +133,15 @@ final class TopicConfigsTest
     void aRetentionThatKafkaCannotExpressStaysUntilTheRetentionIsChanged()
     {
         final LogOptions atLeast = LogOptions.defaults().withRetentionBytes(700).withRetentionAge(Duration.ofDays(1));
-        assertEquals(OptionalLong.of(700), apply(STRICT, atLeast, "segment.ms=5").retentionBytes());
-        assertEquals(OptionalLong.empty(), apply(STRICT, atLeast, "retention.ms=5").retentionBytes());
+        assertEquals(OptionalLong.of(700), apply(atLeast, "segment.ms=5").retentionBytes());
+        assertEquals(OptionalLong.empty(), apply(atLeast, "retention.ms=5").retentionBytes());
     }
 
     @Test
     void keepsTheConfigsOfALaterRelease()
     {
         final LogOptions later = TopicLogs.withConfigs(LogOptions.defaults(), Map.of("later", "x"));
-        assertEquals("x", TopicLogs.configsOf(apply(STRICT, later, "segment.ms=5")).get("later"));
+        assertEquals("x", TopicLogs.configsOf(apply(later, "segment.ms=5")).get("later"));
     }
 
     /** What Kafka Streams sets on its repartition topics, and what operators commonly add. */
@@ -154,7 +158,7 @@ final class TopicConfigsTest
     @Test
     void everyDefaultIsAccepted()
     {
-        final TopicConfigs all = new TopicConfigs(STRICT, LogOptions.defaults());
+        final TopicConfigs all = new TopicConfigs(POLICY, LogOptions.defaults());
         for (final TopicConfig config : TopicConfig.values())
         {
             assertEquals(all.get(config), read(create(config.key + "=" + all.get(config)), config));
@@ -182,7 +186,7 @@ final class TopicConfigsTest
     void rejectsWhatItCannotHonor(final String setting, final String reason)
     {
         final String message = assertThrows(InvalidConfigurationException.class,
-            () -> apply(STRICT, LogOptions.defaults(), setting)).getMessage();
+            () -> apply(LogOptions.defaults(), setting)).getMessage();
         assertTrue(message.contains(reason), message);
     }
 }

@@ -78,7 +78,7 @@ final class BrokersTest
             Store store = GatewayStore.open(cluster.node(0).logs()).store())
         {
             try (Brokers brokers =
-                new Brokers(stalling(cluster.node(0).logs()), new Broker(0, "localhost", 1), () -> true))
+                new Brokers(stalling(cluster.node(0).logs()), new Broker(0, "localhost", 1)))
             {
                 brokers.start();
                 brokers.registered().get();

@@ -57,11 +57,11 @@ class BatchWriterTest
     }
 
     @Test
-    void producersRetryUntilAllMembersAreUpgraded()
+    void producersRetryWhileTheLeaderOpensNoLogProducer()
     {
         final OrderedLog mixed = (OrderedLog)Proxy.newProxyInstance(
             getClass().getClassLoader(), new Class<?>[]{OrderedLog.class}, (proxy, method, arguments) ->
-            CompletableFuture.failedFuture(new SynodException(Reason.UNSUPPORTED, "a member runs 0.1.0")));
+            CompletableFuture.failedFuture(new SynodException(Reason.UNSUPPORTED, "a member is unknown")));
         assertEquals(Errors.NOT_ENOUGH_REPLICAS, errorOf(open(mixed, true).write(PLAIN, ANY_LENGTH)));
     }
 

@@ -56,7 +56,7 @@ class PartitionFetchTest
             final Partition partition = new Partition(
                 "t", node.logs().find("t/1").get().orElseThrow(), topic.partitionLog(0), new AtomicLong());
             final Leaders leaders =
-                new Leaders(node, new Brokers(node.logs(), new Broker(0, "localhost", 1), () -> true));
+                new Leaders(node, new Brokers(node.logs(), new Broker(0, "localhost", 1)));
             final Fetch.Context context = new Fetch.Context(leaders,
                 new TopicCache(node.logs(), node.localMember().catalog()), cursors, new MemoryBudget(), () -> {},
                 text -> {});

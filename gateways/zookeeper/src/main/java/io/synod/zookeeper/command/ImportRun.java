@@ -237,8 +237,6 @@ final class ImportRun
             case TreeError.QUOTA_EXCEEDED ->
                 throw incomplete("the tree has reached its heap limit: increase -Xmx on all members", null);
             case TreeError.NO_AUTH -> throw incomplete("the credentials lack the right administer", null);
-            case TreeError.UNIMPLEMENTED ->
-                throw incomplete("the members run an older release: upgrade all of them", null);
             default -> throw incomplete("the members refuse " + path + " (error " + answer.error() + ")", null);
         }
     }

@@ -14,6 +14,7 @@ import io.synod.store.KeyValue;
 import io.synod.store.Op;
 import io.synod.store.Txn;
 import io.synod.support.Names;
+import io.synod.topics.upgrade.ConsumerKey;
 
 /**
  * The keys of one consumer group, in the store of its topic.
@@ -26,12 +27,12 @@ import io.synod.support.Names;
  * offsets/GROUP/PARTITION/scan  the offset's token in a compacted partition; valid only with the same revision
  * offsets/GROUP/PARTITION/transform  an appender that has a position here, the partition's log id, and a sequence
  * offsets/GROUP/hold            empty; makes native consumers wait while a Kafka transaction may change the offsets
- * live/GROUP/consumers/LEASE+   a consumer's name; attached to its lease. Release 0.1.0 omits the "+"
+ * live/GROUP/consumers/LEASE+   a consumer's name; attached to its lease
  * live/GROUP/owners/PARTITION   the owner's name; attached to its lease. The creation revision is the fencing token
  * live/GROUP/kafka              the {@link KafkaMembers}; leased by their coordinator. Keeps native consumers out
  * </pre>
- * Release 0.1.0 reads and writes only the offset's own key. So the {@code /at} key is valid only if it has the same
- * revision as the offset's key.
+ * An offset's key may have been written alone. So the {@code /at} key is valid only if it has the same revision as the
+ * offset's key.
  */
 public record GroupKeys(String group)
 {
@@ -41,7 +42,6 @@ public record GroupKeys(String group)
     public static final long BEGINNING = 0;
 
     private static final String AHEAD = "+";
-    private static final String FOLLOWS_GROWTH = "+";
 
     public GroupKeys
     {
@@ -126,13 +126,7 @@ public record GroupKeys(String group)
 
     public String consumer(final long lease)
     {
-        return consumerPrefix() + lease + FOLLOWS_GROWTH;
-    }
-
-    /** Whether the key announces a consumer of release 0.1.0, which never notices added partitions. */
-    public boolean isOutdatedConsumer(final String key)
-    {
-        return key.startsWith(consumerPrefix()) && !key.endsWith(FOLLOWS_GROWTH);
+        return consumerPrefix() + lease + ConsumerKey.SUFFIX;
     }
 
     public String owner(final int partition)

@@ -28,8 +28,6 @@ import io.synod.OrderedLog;
  */
 public final class StoredBatch
 {
-    /** The version of the members' protocol in release 0.3.0, whose gateways are the first to serve batches. */
-    public static final int SINCE_VERSION = 5;
     /** The most bytes that the records of a batch may have after decompression. */
     public static final int MAX_EXPANDED_LENGTH = 16 << 20;
     public static final int MAX_RECORDS = OrderedLog.MAX_ATOMIC_COMMANDS;

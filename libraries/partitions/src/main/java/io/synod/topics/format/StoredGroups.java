@@ -88,12 +88,6 @@ public final class StoredGroups
         return stored.keySet().stream().filter(HOLD.asMatchPredicate()).sorted().toList();
     }
 
-    /** Whether a group has a consumer that would not notice added partitions. */
-    public boolean hasOutdatedConsumer(final GroupKeys keys)
-    {
-        return stored.keySet().stream().anyMatch(keys::isOutdatedConsumer);
-    }
-
     /** The names of a group's consumers, oldest first. */
     public List<String> consumers(final GroupKeys keys)
     {

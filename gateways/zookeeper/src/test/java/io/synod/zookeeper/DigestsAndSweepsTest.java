@@ -11,19 +11,16 @@ import io.synod.tree.Acl;
 import io.synod.tree.Identity;
 import io.synod.tree.RecordWriter;
 import io.synod.tree.TreeError;
-import io.synod.tree.TreeRequest;
 import io.synod.zookeeper.SimGateways.Session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-/** Commands that release 0.0.3 would apply differently are sent only once no member runs it. */
-class NewerCommandsTest
+/** The syntax of digests, and the gateway's sweeps. */
+class DigestsAndSweepsTest
 {
     private static final int CONTAINER = 4;
-    /** Cluster versions: not known, and release 0.0.3. */
-    private static final int[] INCOMPLETE = {0, 2};
 
     private final SimGateways cluster = new SimGateways();
     private final Session session = cluster.first.open();
@@ -48,12 +45,6 @@ class NewerCommandsTest
     @Test
     void aDigestMayHaveAnEmptyUserName()
     {
-        for (final int version : INCOMPLETE)
-        {
-            cluster.clusterVersion = version;
-            assertEquals(TreeError.INVALID_ACL, createFor(":hash"));
-        }
-        cluster.clusterVersion = TreeRequest.CURRENT_CLUSTER_VERSION;
         for (final String digest : List.of(":hash", "ann:hash", "ann:hash:", "", ":", "ann", "ann:", "a:b:c", "a::b"))
         {
             final boolean isValid = new DigestAuthenticationProvider().isValid(digest);
@@ -77,12 +68,6 @@ class NewerCommandsTest
         create("/used/child", Acl.OPEN, 0);
         assertEquals(0, commandsOfSweep());
         cluster.call(session, OpCode.DELETE, new RecordWriter().writeText("/used/child").writeInt(-1));
-        for (final int version : INCOMPLETE)
-        {
-            cluster.clusterVersion = version;
-            assertEquals(0, commandsOfSweep());
-        }
-        cluster.clusterVersion = TreeRequest.CURRENT_CLUSTER_VERSION;
         assertEquals(1, commandsOfSweep());
         assertNull(cluster.tree.last().find("/used"));
         assertNotNull(cluster.tree.last().find("/unused"));
