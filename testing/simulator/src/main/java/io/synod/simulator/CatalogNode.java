@@ -26,7 +26,7 @@ import io.synod.protocol.MemberSet;
 /**
  * One node of {@link WholeNodes}. It runs the production {@link NodeCatalog}, and has the faults of its directories.
  */
-final class CatalogNode implements CatalogProbe
+final class CatalogNode implements CatalogProbe, CatalogHooks
 {
     final int id;
     final SimNode node;
@@ -135,7 +135,8 @@ final class CatalogNode implements CatalogProbe
         return isRunning() ? Objects.requireNonNullElse(node.running.core.unreadiness(), "") : "the node is down";
     }
 
-    void onStart()
+    @Override
+    public void onStart()
     {
         client = new LogClient(whole, Catalog.ID, id, node);
         // Only imports and the upkeep of limited state machines would use the node's own client of named logs.
@@ -146,7 +147,8 @@ final class CatalogNode implements CatalogProbe
         catalog = starting;
     }
 
-    void onCrash()
+    @Override
+    public void onCrash()
     {
         catalog = null;
         applyLimit = 0;
@@ -156,8 +158,8 @@ final class CatalogNode implements CatalogProbe
         }
     }
 
-    /** Called when the replica in a new directory has founded or joined its log. */
-    SimMember onAdmitted(final int logId, final SimDisk disk, final KnownMembers initial)
+    @Override
+    public SimMember onAdmitted(final int logId, final SimDisk disk, final KnownMembers initial)
     {
         return whole.clusterOf(logId, initial, disk, survivors.get(logId))
             .admit(new MemberOrigin(id, disk.incarnation, initial.description(), initial.fromSlot(), null), disk);
@@ -169,12 +171,14 @@ final class CatalogNode implements CatalogProbe
         return whole.isHealed ? Long.MAX_VALUE : applyLimit;
     }
 
-    void afterStep(final SimMember member)
+    @Override
+    public void afterStep(final SimMember member)
     {
         whole.checker.onMembership(member.logId, member.cluster, member.replica().view().currentMembership());
     }
 
-    void afterRound()
+    @Override
+    public void afterRound()
     {
         final SimMember own = isRunning() && catalog.catalog().revision() != seenRevision ? running(Catalog.ID) : null;
         if (own != null)
@@ -184,7 +188,8 @@ final class CatalogNode implements CatalogProbe
         }
     }
 
-    void tick()
+    @Override
+    public void tick()
     {
         final SimMember own = running(Catalog.ID);
         if (own == null)

@@ -46,10 +46,10 @@ final class CheckedLog extends TruncatableJournal
 
     private boolean truncateAndCheck(final Runnable truncation, final long neededPosition)
     {
-        final RetentionSteps.Limits altered = member.snapshots.altered();
+        final RetentionLimits altered = member.snapshots.altered();
         final WrongClocks clocks = member.cluster.nodes.clocks;
-        final long keptFrom = altered == null ? Long.MAX_VALUE : RetentionSteps.firstSlotNeeded(
-            altered, parts.replica, parts.journal, clocks == null ? parts.replica.timeNs() : clocks.latestNs());
+        final long keptFrom = altered == null ? Long.MAX_VALUE : altered.firstSlotNeeded(
+            parts.replica, parts.journal, clocks == null ? parts.replica.timeNs() : clocks.latestNs());
         final long before = firstSlotKept();
         final long sequenceBefore = firstSequence();
         final long positionBefore = firstPosition();
@@ -57,7 +57,7 @@ final class CheckedLog extends TruncatableJournal
             member.node.clock.localNs() - startNs >= QUIET_NS;
         truncation.run();
         final boolean isCutToCap = altered != null && firstPosition() > positionBefore &&
-            RetentionSteps.isCutToCap(altered, parts.journal.mapped);
+            altered.isCutToCap(parts.journal.mapped);
         Violation.check(firstSlotKept() <= keptFrom || isCutToCap, "E1",
             "member {} must retain the log from slot {}, but its log starts at slot {}",
             member.memberId, keptFrom, firstSlotKept());
@@ -99,7 +99,7 @@ final class CheckedLog extends TruncatableJournal
     }
 
     private void checkPositions(
-        final long neededPosition, final long sequenceBefore, final RetentionSteps.Limits altered)
+        final long neededPosition, final long sequenceBefore, final RetentionLimits altered)
     {
         final SavedPositions positions = parts.replica.positions();
         final long first = firstSequence();

@@ -72,8 +72,8 @@ public final class ClocksRun
         {
             nodes.logs.get(2).clients.finish();
         }
-        final RetentionSteps.Limits limits =
-            new RetentionSteps.Limits(RetentionConfig.ALL, AGE_NS, RetentionConfig.ALL);
+        final RetentionLimits limits =
+            new RetentionLimits(RetentionConfig.ALL, AGE_NS, RetentionConfig.ALL);
         nodes.logs.forEach(log -> log.members.forEach(member -> member.snapshots.alter(limits)));
         nodes.all.forEach(SimNode::start);
     }

@@ -32,7 +32,7 @@ public final class DecayRun
         }
         final String failure = SimRun.failureOf(decay[0]::checkRepaired);
         onEnd.accept(decay[0]);
-        return SimRun.report(decay[0].cluster, failure, false);
+        return decay[0].cluster.report(failure);
     }
 
     /** The seed's options, with a bad disk for one member if it has none and the others still form a quorum. */

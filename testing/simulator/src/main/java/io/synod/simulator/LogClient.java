@@ -27,13 +27,6 @@ public final class LogClient
     private static final long POLL_NS = 25_000_000L;
     private static final long IDLE_NS = 1_000_000_000L;
 
-    /** The process that runs a client. */
-    public interface Owner
-    {
-        /** Runs an action after a delay, later if the process is paused, and never if it has died. */
-        void after(long delayNs, Runnable action);
-    }
-
     /** Receives the outcome of a request. Either {@code reply} or {@code failure} is null. */
     public interface Receiver
     {
@@ -48,7 +41,7 @@ public final class LogClient
     private final WholeNodes whole;
     private final int logId;
     private final int nodeId;
-    private final Owner owner;
+    private final ClientProcess owner;
     private final Map<Integer, Request> waiting = new TreeMap<>();
     /** The numbers of the requests that wait for a connection, or for capacity in the session. */
     private final Queue<Integer> unsent = new ArrayDeque<>();
@@ -64,7 +57,7 @@ public final class LogClient
      * Creates a client. {@code nodeId} is the client's node, or {@link WholeNodes#OUTSIDE}. That node's link failures
      * also affect the client.
      */
-    public LogClient(final WholeNodes whole, final int logId, final int nodeId, final Owner owner)
+    public LogClient(final WholeNodes whole, final int logId, final int nodeId, final ClientProcess owner)
     {
         this.whole = whole;
         this.logId = logId;

@@ -56,7 +56,7 @@ public final class MachineFaultsRun
     static SimReport run(final long seed, final Consumer<String> lines)
     {
         final MachineFaultsRun run = new MachineFaultsRun(seed, lines);
-        return SimRun.report(run.cluster, SimRun.failureOf(run::play), false);
+        return run.cluster.report(SimRun.failureOf(run::play));
     }
 
     private void play()

@@ -32,15 +32,10 @@ final class RetentionSteps
      */
     private static final long DELETION_NS = 60 * SECOND_NS;
 
-    /** The options {@code retention.bytes}, {@code retention.age} and {@code retention.maxBytes}. */
-    record Limits(long bytes, long ageNs, long maxBytes)
-    {
-    }
-
     private final SimNodes nodes;
     private final SimRandom random;
     private final long segmentLength;
-    private Limits limits;
+    private RetentionLimits limits;
 
     RetentionSteps(final SimOptions options, final SimNodes nodes)
     {
@@ -49,11 +44,11 @@ final class RetentionSteps
         segmentLength = options.disks().segmentLength();
         limits = switch (random.between(0, 4))
         {
-            case 0 -> new Limits(ALL, DAY_NS, ALL);
-            case 1 -> new Limits(1L << 40, DAY_NS, segmentLength * random.between(2, 4));
-            case 2 -> new Limits(segmentLength / 2, SECOND_NS / 10, ALL);
-            case 3 -> new Limits(segmentLength * random.between(0, 2), ALL, ALL);
-            default -> new Limits(ALL, random.between(0L, SECOND_NS), ALL);
+            case 0 -> new RetentionLimits(ALL, DAY_NS, ALL);
+            case 1 -> new RetentionLimits(1L << 40, DAY_NS, segmentLength * random.between(2, 4));
+            case 2 -> new RetentionLimits(segmentLength / 2, SECOND_NS / 10, ALL);
+            case 3 -> new RetentionLimits(segmentLength * random.between(0, 2), ALL, ALL);
+            default -> new RetentionLimits(ALL, random.between(0L, SECOND_NS), ALL);
         };
         propagateLimits();
     }
@@ -73,10 +68,10 @@ final class RetentionSteps
         rest(checks, allMembers);
         if (random.chance(0.5))
         {
-            limits = new Limits(0, ALL, ALL);
+            limits = new RetentionLimits(0, ALL, ALL);
             rest(checks, allMembers);
         }
-        limits = new Limits(ALL, SECOND_NS, ALL);
+        limits = new RetentionLimits(ALL, SECOND_NS, ALL);
         if (random.chance(0.5))
         {
             nodes.events.runFor(random.between(0L, SECOND_NS));
@@ -126,37 +121,5 @@ final class RetentionSteps
             Violation.check(files == 0, "E3", "member {} has not deleted {} files that it has truncated",
                 member.memberId, files);
         }
-    }
-
-    /** Whether the size cap justifies the removal of all files removed so far, whatever slots they contained. */
-    static boolean isCutToCap(final Limits limits, final MappedJournal journal)
-    {
-        return journal.firstPositionKept() <= journal.tailPosition() - limits.maxBytes() + journal.segmentLength();
-    }
-
-    /** The first slot with a command that the limits still require a member to keep at a given time. */
-    static long firstSlotNeeded(
-        final Limits limits, final Replica replica, final SimJournal simulated, final long timeNs)
-    {
-        final MappedJournal journal = simulated.mapped;
-        final long cappedBefore = journal.tailPosition() - limits.maxBytes() + journal.segmentLength();
-        final long keptFrom = limits.bytes() == ALL ? Long.MAX_VALUE : journal.positionKeeping(limits.bytes());
-        final Entry entry = new Entry();
-        long needed = Long.MAX_VALUE;
-        long filePosition = Long.MAX_VALUE;
-        for (long slot = journal.lastSlot(); slot >= journal.firstSlotKept(); slot--)
-        {
-            if (!journal.readHeader(slot, entry))
-            {
-                continue;
-            }
-            // Size limits apply to whole files. A slot that was written late, after higher slots, counts as part of the
-            // earliest file that contains a higher slot.
-            filePosition = Math.min(filePosition, journal.positionOf(slot) & -journal.segmentLength());
-            final boolean isYoung = limits.ageNs() != ALL && entry.timeNs() >= timeNs - limits.ageNs();
-            final boolean isKept = filePosition > cappedBefore && (filePosition > keptFrom || isYoung);
-            needed = isKept && entry.commandCount() > 0 && slot <= replica.decidedThrough() ? slot : needed;
-        }
-        return needed;
     }
 }

@@ -72,7 +72,8 @@ final class SimClient extends SimPolled implements AckHandler
     }
 
     /** Handles a restore from a backup: forgets the acknowledgements of the commands that were lost, and crashes. */
-    void restore()
+    @Override
+    public void restore()
     {
         acknowledged.removeIf(done -> done[1] > clients.order.commandCount());
         crash();
@@ -207,5 +208,11 @@ final class SimClient extends SimPolled implements AckHandler
         return "client " + clientId + " session " + core.sessionId() + " pending " + requests.size() + " from " +
             (requests.isEmpty() ? 0 : requests.peek().requestId()) + " leader " + core.members().leader() +
             (isClosing ? " closing" : "") + links.describe(core.members());
+    }
+
+    @Override
+    public boolean keepsSession()
+    {
+        return true;
     }
 }

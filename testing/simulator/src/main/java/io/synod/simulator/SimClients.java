@@ -104,11 +104,7 @@ final class SimClients
     void restore()
     {
         checker.restore();
-        appenders.forEach(SimClient::restore);
-        subscribers.forEach(SimSubscriber::restore);
-        all.stream().filter(client -> client instanceof SimSeeker || client instanceof SimProducer ||
-            client instanceof SimPublisher || client instanceof SimFilteredReader)
-            .forEach(SimParticipant::crash);
+        all.forEach(SimParticipant::restore);
     }
 
     void finish()
@@ -169,12 +165,12 @@ final class SimClients
 
     private long writers()
     {
-        return appenders.size() + all.stream().filter(SimPublisher.class::isInstance).count();
+        return all.stream().filter(SimParticipant::keepsSession).count();
     }
 
     private long readers()
     {
-        return subscribers.size() + all.stream().filter(SimFilteredReader.class::isInstance).count();
+        return all.stream().filter(SimParticipant::keepsFeed).count();
     }
 
     void checkEnd()

@@ -227,4 +227,26 @@ final class SimCluster
         membersOf(core).forEach(member -> text.append("; ").append(member.describe()));
         return text.toString();
     }
+
+    SimReport report(final String failure)
+    {
+        // Logs that share a network leave its counts to the nodes' report.
+        final boolean isAlone = !nodes.hasNamedLogs;
+        return new SimReport(
+            options.seed(),
+            failure,
+            trace.digest(),
+            events.nowNs(),
+            members.stream().mapToLong(SimMember::steps).sum(),
+            trace.elections(),
+            members.stream().mapToLong(SimMember::crashes).sum(),
+            isAlone ? network.linkChanges() : 0,
+            order.commandCount(),
+            order.slotCount(),
+            isAlone ? network.sent() : 0,
+            members.stream().mapToLong(member -> member.snapshots.truncations).sum(),
+            members.stream().mapToLong(member -> member.snapshots.installs()).sum(),
+            chosen.membershipChanges(),
+            false);
+    }
 }

@@ -100,4 +100,16 @@ final class SimFilteredReader extends SimPolled implements CommandHandler
     {
         return checked > clients.order.commandCount();
     }
+
+    @Override
+    public void restore()
+    {
+        crash();
+    }
+
+    @Override
+    public boolean keepsFeed()
+    {
+        return true;
+    }
 }

@@ -18,7 +18,7 @@ import io.synod.protocol.ConfigException;
 import io.synod.protocol.HistoryFault;
 
 /** A simulated machine: its clocks, its disks, and the process that runs on it, with its pauses and crashes. */
-final class SimNode extends SimPart implements LogClient.Owner
+final class SimNode extends SimPart implements ClientProcess
 {
     /** The chance that a frame waits for others, so that one duty cycle reads several. */
     private static final double BATCH_CHANCE = 0.1;
@@ -32,7 +32,7 @@ final class SimNode extends SimPart implements LogClient.Owner
     /** By log id, the members that the run has placed here. Empty if a catalog places them. */
     final Map<Integer, SimMember> placed = new TreeMap<>();
     /** Null in runs without a catalog. */
-    CatalogNode catalogNode;
+    CatalogHooks catalogNode;
     /** Null while the node is down. */
     RunningNode running;
     /** This and the next two are options of the next start. */

@@ -84,6 +84,6 @@ final class SimNodes
     {
         final SimReport ofNodes = new SimReport(seed, failure, trace.digest(), events.nowNs(), 0, 0, 0,
             network.linkChanges(), 0, 0, network.sent(), 0, 0, 0, false);
-        return logs.stream().map(log -> SimRun.report(log, null, false)).reduce(ofNodes, SimReport::plus);
+        return logs.stream().map(log -> log.report(null)).reduce(ofNodes, SimReport::plus);
     }
 }

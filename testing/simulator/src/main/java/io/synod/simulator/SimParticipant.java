@@ -17,6 +17,23 @@ interface SimParticipant
     /** Ends the fault phase: the client sends no new requests, and its links are healed. */
     void finish();
 
+    /** Called when the cluster has been restored from a backup, which loses the commands appended after it. */
+    default void restore()
+    {
+    }
+
+    /** Whether the client may keep a session open while the cluster is quiet. */
+    default boolean keepsSession()
+    {
+        return false;
+    }
+
+    /** Whether the client may keep a subscription open while the cluster is quiet. */
+    default boolean keepsFeed()
+    {
+        return false;
+    }
+
     /** Whether the client has nothing left to wait for after {@link #finish}. */
     default boolean isSatisfied()
     {

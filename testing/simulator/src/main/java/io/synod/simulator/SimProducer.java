@@ -238,4 +238,10 @@ final class SimProducer extends SimPolled implements AckHandler
     {
         return hasLeft;
     }
+
+    @Override
+    public void restore()
+    {
+        crash();
+    }
 }

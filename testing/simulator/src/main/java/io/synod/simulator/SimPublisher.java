@@ -166,4 +166,16 @@ final class SimPublisher extends SimPolled implements AckHandler
     {
         return pending.isEmpty();
     }
+
+    @Override
+    public void restore()
+    {
+        crash();
+    }
+
+    @Override
+    public boolean keepsSession()
+    {
+        return true;
+    }
 }

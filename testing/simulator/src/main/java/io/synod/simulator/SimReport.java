@@ -49,6 +49,12 @@ public record SimReport(
             memberships + other.memberships, leaderLate);
     }
 
+    SimReport withLateLeader()
+    {
+        return new SimReport(seed, failure, digest, virtualNs, steps, elections, crashes, linkChanges, commands, slots,
+            messages, truncations, installs, memberships, true);
+    }
+
     public boolean isFailure()
     {
         return failure != null;

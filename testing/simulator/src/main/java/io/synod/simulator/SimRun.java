@@ -79,11 +79,6 @@ public final class SimRun
         cluster.events.after(cluster.options.timing().leaderTimeoutNs(), () -> enlargeDisks(cluster));
     }
 
-    static SimReport runWithKeys(final long seed)
-    {
-        return run(SimOptions.draw(seed), number -> true, null, cluster -> cluster.network.useKeys());
-    }
-
     /**
      * Runs a seed with one more client, a {@link SimSeeker}, which asks at which sequence a subscription would start.
      */
@@ -116,8 +111,12 @@ public final class SimRun
         {
             failure = describe(found);
         }
-        return simulation != null ? report(simulation.cluster, failure, simulation.isLeaderLate) :
-            SimReport.empty(options.seed(), failure);
+        if (simulation == null)
+        {
+            return SimReport.empty(options.seed(), failure);
+        }
+        final SimReport report = simulation.cluster.report(failure);
+        return simulation.isLeaderLate ? report.withLateLeader() : report;
     }
 
     /** Runs a simulation, and returns its failure; null if it has none. */
@@ -358,27 +357,5 @@ public final class SimRun
             .mapToLong(member -> member.replica() == null ? Slot.NONE : member.replica().decidedThrough())
             .distinct()
             .count() == 1;
-    }
-
-    static SimReport report(final SimCluster cluster, final String failure, final boolean isLeaderLate)
-    {
-        // Logs that share a network leave its counts to the nodes' report.
-        final boolean isAlone = !cluster.nodes.hasNamedLogs;
-        return new SimReport(
-            cluster.options.seed(),
-            failure,
-            cluster.trace.digest(),
-            cluster.events.nowNs(),
-            cluster.members.stream().mapToLong(SimMember::steps).sum(),
-            cluster.trace.elections(),
-            cluster.members.stream().mapToLong(SimMember::crashes).sum(),
-            isAlone ? cluster.network.linkChanges() : 0,
-            cluster.order.commandCount(),
-            cluster.order.slotCount(),
-            isAlone ? cluster.network.sent() : 0,
-            cluster.members.stream().mapToLong(member -> member.snapshots.truncations).sum(),
-            cluster.members.stream().mapToLong(member -> member.snapshots.installs()).sum(),
-            cluster.chosen.membershipChanges(),
-            isLeaderLate);
     }
 }

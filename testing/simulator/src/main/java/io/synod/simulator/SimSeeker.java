@@ -126,4 +126,10 @@ final class SimSeeker extends SimPolled
         super.finish();
         links.crash();
     }
+
+    @Override
+    public void restore()
+    {
+        crash();
+    }
 }

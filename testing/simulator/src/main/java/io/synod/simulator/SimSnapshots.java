@@ -34,7 +34,7 @@ final class SimSnapshots extends SimPart
     /** A new snapshot of this slot is read back before {@link #damageNewest} sees it. */
     private long readBackSlot = -1;
     /** The retention limits that an operator has set while the member ran; null if there are none. */
-    private RetentionSteps.Limits altered;
+    private RetentionLimits altered;
 
     SimSnapshots(final SimMember member)
     {
@@ -61,7 +61,7 @@ final class SimSnapshots extends SimPart
     LiveOptions options(final LiveOptions fitted)
     {
         final DiskOptions disks = options.disks();
-        final RetentionSteps.Limits limits = isAltered() ? altered : new RetentionSteps.Limits(
+        final RetentionLimits limits = isAltered() ? altered : new RetentionLimits(
             isTruncating ? disks.keptLength() : RetentionConfig.ALL, RetentionConfig.ALL, RetentionConfig.ALL);
         return fitted.withMaxBytes(limits.maxBytes()).withRetention(
             new RetentionConfig(limits.bytes(), limits.ageNs(), disks.snapshotInterval(), disks.heldLength()));
@@ -73,7 +73,7 @@ final class SimSnapshots extends SimPart
     }
 
     /** Changes the retention limits. The new limits also apply after restarts. */
-    void alter(final RetentionSteps.Limits limits)
+    void alter(final RetentionLimits limits)
     {
         altered = limits;
         if (member.isAlive())
@@ -82,7 +82,7 @@ final class SimSnapshots extends SimPart
         }
     }
 
-    RetentionSteps.Limits altered()
+    RetentionLimits altered()
     {
         return altered;
     }

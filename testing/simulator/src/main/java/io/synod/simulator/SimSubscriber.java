@@ -78,7 +78,8 @@ final class SimSubscriber extends SimPolled implements CommandHandler
     }
 
     /** Restarts the subscriber, because a restore loses what was read or saved after the backup. */
-    void restore()
+    @Override
+    public void restore()
     {
         if (saver != null)
         {
@@ -177,5 +178,11 @@ final class SimSubscriber extends SimPolled implements CommandHandler
     {
         return "subscriber " + subscriberId + " at " + expected + " of " + clients.order.commandCount() +
             (core == null ? " without a member" : links.describe(core.members()));
+    }
+
+    @Override
+    public boolean keepsFeed()
+    {
+        return true;
     }
 }

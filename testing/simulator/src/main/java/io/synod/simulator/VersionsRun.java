@@ -48,7 +48,7 @@ public final class VersionsRun
     public static SimReport run(final long seed)
     {
         final VersionsRun run = new VersionsRun(seed);
-        return SimRun.report(run.cluster, SimRun.failureOf(run::play), false);
+        return run.cluster.report(SimRun.failureOf(run::play));
     }
 
     private void play()

@@ -68,7 +68,7 @@ public final class WideAreaRun
     static SimReport run(final long seed, final Consumer<String> lines)
     {
         final WideAreaRun run = new WideAreaRun(seed, lines);
-        return SimRun.report(run.cluster, SimRun.failureOf(run::runPhases), false);
+        return run.cluster.report(SimRun.failureOf(run::runPhases));
     }
 
     static SimOptions options(final long seed)

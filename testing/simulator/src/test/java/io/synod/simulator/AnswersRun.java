@@ -84,7 +84,7 @@ public final class AnswersRun implements MachineSource
     public static SimReport run(final long seed)
     {
         final AnswersRun run = new AnswersRun(seed);
-        return SimRun.report(run.cluster, SimRun.failureOf(run::play), false);
+        return run.cluster.report(SimRun.failureOf(run::play));
     }
 
     @Override

@@ -66,7 +66,7 @@ final class DirectedRun
             // Otherwise positions are saved and commands are released, at random times.
             cluster.clients.finish();
         }
-        return SimRun.report(cluster, SimRun.failureOf(() -> script.accept(this)), false);
+        return cluster.report(SimRun.failureOf(() -> script.accept(this)));
     }
 
     void pass(final long durationNs)

@@ -112,9 +112,9 @@ final class SimulatorTest
             .limit(LongForm.count(2, 500)).toArray();
         for (final long seed : seeds)
         {
-            assertNull(SimRun.runWithKeys(seed).failure(), "-Dsynod.seed=" + seed);
+            assertNull(runWithKeys(seed).failure(), "-Dsynod.seed=" + seed);
         }
-        assertEquals(SimRun.runWithKeys(seeds[0]).digest(), SimRun.runWithKeys(seeds[0]).digest());
+        assertEquals(runWithKeys(seeds[0]).digest(), runWithKeys(seeds[0]).digest());
     }
 
     @Test
@@ -158,5 +158,10 @@ final class SimulatorTest
         assertTrue(totals.elections() >= 5 * seeds, "elections");
         assertTrue(totals.crashes() >= 10 * seeds, "crashes");
         assertTrue(totals.linkChanges() >= 80 * seeds, "link changes");
+    }
+
+    private static SimReport runWithKeys(final long seed)
+    {
+        return SimRun.run(SimOptions.draw(seed), number -> true, null, cluster -> cluster.network.useKeys());
     }
 }

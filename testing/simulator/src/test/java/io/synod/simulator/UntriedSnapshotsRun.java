@@ -61,7 +61,7 @@ public final class UntriedSnapshotsRun
     public static SimReport run(final long seed)
     {
         final UntriedSnapshotsRun run = new UntriedSnapshotsRun(seed);
-        return SimRun.report(run.cluster, SimRun.failureOf(run::play), false);
+        return run.cluster.report(SimRun.failureOf(run::play));
     }
 
     private void play()
