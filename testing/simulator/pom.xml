@@ -20,7 +20,7 @@
         <synod.testCompiler>-XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6</synod.testCompiler>
         <synod.keysOfTests>${synod.testKeys}</synod.keysOfTests>
         <!-- With a record that Javadoc hides: that of JDK 17 fails on types inside of one that it was not given. -->
-        <synod.publicSources>io/synod/simulation/*.java,io/synod/processes/*.java,io/synod/testing/*.java,io/synod/linearizability/*.java,io/synod/serializability/*.java,io/synod/simulator/ProgramLog.java,io/synod/simulator/Fault.java</synod.publicSources>
+        <synod.publicSources>io/synod/simulation/*.java,io/synod/processes/*.java,io/synod/testing/*.java,io/synod/linearizability/*.java,io/synod/serializability/*.java,io/synod/simulator/ProgramLog.java,io/synod/simulator/plan/Fault.java</synod.publicSources>
         <synod.otherSources>../../paxos-core/src/doubles/java:../../log-store/src/doubles/java</synod.otherSources>
         <synod.links>${synod.linkApi},${synod.linkCore},${synod.linkNode}</synod.links>
     </properties>
@@ -119,7 +119,7 @@
                             <includes>
                                 <include>io/synod/simulator/mutant/**</include>
                                 <include>io/synod/simulator/MemoryCompiler*</include>
-                                <include>io/synod/simulator/DiskTorture*</include>
+                                <include>io/synod/simulator/environment/DiskTorture*</include>
                                 <include>io/synod/simulation/PartialLog*</include>
                                 <include>io/synod/simulation/TestSeeds*</include>
                             </includes>

@@ -50,7 +50,7 @@ import io.synod.services.Migration;
 import io.synod.services.Query;
 import io.synod.services.Service;
 import io.synod.services.ServiceClient;
-import io.synod.simulator.VersionedHash;
+import io.synod.simulator.workload.VersionedHash;
 import io.synod.support.Causes;
 import io.synod.testing.LocalCluster;
 import io.synod.testkit.LoopbackPorts;

@@ -32,7 +32,7 @@ import io.synod.node.NodeBuilder;
 import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
 import io.synod.protocol.ConfigException;
-import io.synod.simulator.VersionedHash;
+import io.synod.simulator.workload.VersionedHash;
 import io.synod.testing.LocalCluster;
 import io.synod.testkit.LoopbackPorts;
 import io.synod.testkit.Steady;

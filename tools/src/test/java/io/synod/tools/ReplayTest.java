@@ -22,7 +22,7 @@ import io.synod.LogOptions;
 import io.synod.SnapshotFiles;
 import io.synod.node.SynodNode;
 import io.synod.protocol.ConfigException;
-import io.synod.simulator.VersionedHash;
+import io.synod.simulator.workload.VersionedHash;
 import io.synod.testing.LocalCluster;
 import io.synod.testing.Replay;
 import io.synod.transport.client.SnapshotOutcome;

@@ -20,7 +20,7 @@ import io.synod.SynodException;
 import io.synod.node.NodeBuilder;
 import io.synod.node.SynodNode;
 import io.synod.protocol.ConfigException;
-import io.synod.simulator.VersionedHash;
+import io.synod.simulator.workload.VersionedHash;
 import io.synod.testkit.LoopbackPorts;
 import io.synod.transport.client.SnapshotOutcome;
 

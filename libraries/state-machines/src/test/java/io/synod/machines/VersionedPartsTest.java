@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import io.synod.ReplicatedStateMachine;
 import io.synod.StateMachineFault;
 import io.synod.machine.MachineVersions;
-import io.synod.simulator.VersionedHash;
+import io.synod.simulator.workload.VersionedHash;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;

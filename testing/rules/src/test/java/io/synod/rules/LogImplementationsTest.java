@@ -45,7 +45,7 @@ final class LogImplementationsTest
         "io.synod.node.SynodClient", "awaitLeader logId logName",
         "io.synod.simulation.VirtualConnection",
             SIMULATED + "awaitLeader newSubmitter subscribe(String,long,CommandHandler)",
-        "io.synod.simulator.SimLog", SIMULATED + "endSequence filter isOwn logId logName publish");
+        "io.synod.simulator.application.SimLog", SIMULATED + "endSequence filter isOwn logId logName publish");
 
     private static String nameOf(final Method method)
     {

@@ -18,8 +18,8 @@ import io.synod.catalog.Catalog;
 import io.synod.catalog.CatalogClient;
 import io.synod.catalog.CatalogEntry;
 import io.synod.catalog.CatalogLink;
-import io.synod.simulator.NodeSettings;
-import io.synod.simulator.WholeNodes;
+import io.synod.simulator.catalog.WholeNodes;
+import io.synod.simulator.plan.NodeSettings;
 
 /**
  * The catalog of named logs in a {@link LogsSimulation} that runs with consensus. It uses the production code, on the

@@ -13,15 +13,15 @@ import io.synod.MachineKind;
 import io.synod.ReplicatedStateMachine;
 import io.synod.Subscription;
 import io.synod.machine.MachineVersions;
-import io.synod.simulator.LogClient;
-import io.synod.simulator.LogSubscription;
-import io.synod.simulator.MachineSource;
-import io.synod.simulator.NodeFaults;
-import io.synod.simulator.SimAppends;
+import io.synod.simulator.application.SimAppends;
+import io.synod.simulator.catalog.LogClient;
+import io.synod.simulator.catalog.LogSubscription;
+import io.synod.simulator.catalog.NodeFaults;
+import io.synod.simulator.cluster.MachineSource;
 import io.synod.support.SubjectFilter;
 
 /**
- * A named log on the simulated nodes of {@link io.synod.simulator.WholeNodes}. It runs the production code for
+ * A named log on the simulated nodes of {@link io.synod.simulator.catalog.WholeNodes}. It runs the production code for
  * consensus, journals, snapshots and sessions.
  */
 final class ConsensusLog extends SimulatedLog implements MachineSource

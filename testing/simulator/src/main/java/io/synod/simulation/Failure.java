@@ -3,7 +3,7 @@ package io.synod.simulation;
 
 import java.util.List;
 
-import io.synod.simulator.SimProcess;
+import io.synod.simulator.application.SimProcess;
 import io.synod.support.Causes;
 
 /** A failure found by a run. It is an Error, so that code which catches a state machine's exceptions lets it pass. */

@@ -17,10 +17,10 @@ import io.synod.Consistency;
 import io.synod.ReplicatedStateMachine;
 import io.synod.machine.VersionedPart;
 import io.synod.protocol.MemberSet;
-import io.synod.simulator.Application;
-import io.synod.simulator.Fault;
-import io.synod.simulator.SimProcess;
+import io.synod.simulator.application.Application;
+import io.synod.simulator.application.SimProcess;
 import io.synod.simulator.check.Violation;
+import io.synod.simulator.plan.Fault;
 
 /** Checks one run of a {@link Simulation}: the members' state machines, and the results that clients receive. */
 final class Judge<M extends ReplicatedStateMachine> implements Application

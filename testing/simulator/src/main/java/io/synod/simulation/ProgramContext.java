@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import org.agrona.concurrent.NanoClock;
 
 import io.synod.simulator.ProgramLog;
-import io.synod.simulator.SimProcess;
+import io.synod.simulator.application.SimProcess;
 
 /** The {@link ProgramHost} of one simulated process. All programs of a run share the same {@code objects}. */
 record ProgramContext(int number, SimProcess process, Consumer<String> lines, Map<Class<?>, Object> objects)

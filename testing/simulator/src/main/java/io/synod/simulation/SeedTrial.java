@@ -11,11 +11,11 @@ import java.util.function.IntPredicate;
 import org.agrona.BitUtil;
 
 import io.synod.ReplicatedStateMachine;
-import io.synod.simulator.Fault;
-import io.synod.simulator.MachinePlan;
-import io.synod.simulator.MachineRun;
-import io.synod.simulator.MachineSettings;
-import io.synod.simulator.Shrinker;
+import io.synod.simulator.plan.Fault;
+import io.synod.simulator.plan.MachinePlan;
+import io.synod.simulator.plan.MachineSettings;
+import io.synod.simulator.run.MachineRun;
+import io.synod.simulator.run.Shrinker;
 
 /** Runs one seed. If it fails, reruns it without the faults and commands that do not contribute to the failure. */
 final class SeedTrial<M extends ReplicatedStateMachine>

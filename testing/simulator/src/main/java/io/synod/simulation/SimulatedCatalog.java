@@ -24,7 +24,7 @@ abstract class SimulatedCatalog
 
     /**
      * Creates a process that has a client of this catalog. {@code nodeId} is the node on which it runs, or {@link
-     * io.synod.simulator.WholeNodes#OUTSIDE}.
+     * io.synod.simulator.catalog.WholeNodes#OUTSIDE}.
      */
     abstract VirtualProcess newProcess(int nodeId, String name);
 

@@ -22,7 +22,7 @@ import java.util.stream.LongStream;
 
 import io.synod.MachineKind;
 import io.synod.ReplicatedStateMachine;
-import io.synod.simulator.MachineSettings;
+import io.synod.simulator.plan.MachineSettings;
 
 /**
  * Tests your {@link ReplicatedStateMachine} by deterministic simulation. An entire cluster of Synod's production code

@@ -7,7 +7,7 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-import io.synod.simulator.Fault;
+import io.synod.simulator.plan.Fault;
 
 /** Formats bytes, times and faults for failure reports. */
 final class Texts

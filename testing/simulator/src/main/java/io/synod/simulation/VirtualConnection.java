@@ -26,7 +26,7 @@ import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.UnknownOutcomeException;
 import io.synod.failure.Reason;
-import io.synod.simulator.SimAppends;
+import io.synod.simulator.application.SimAppends;
 import io.synod.support.SubjectFilter;
 
 /**

@@ -16,7 +16,7 @@ import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.NamedLogs;
 import io.synod.OrderedLog;
-import io.synod.simulator.SimExecutor;
+import io.synod.simulator.environment.SimExecutor;
 import io.synod.spi.ExistingLogs;
 
 /**
@@ -27,7 +27,7 @@ import io.synod.spi.ExistingLogs;
 abstract class VirtualProcess implements SimExecutor.Owner, NamedLogs
 {
     final SimExecutor executor = new SimExecutor(this);
-    /** The node on which the process runs, or {@link io.synod.simulator.WholeNodes#OUTSIDE}. */
+    /** The node on which the process runs, or {@link io.synod.simulator.catalog.WholeNodes#OUTSIDE}. */
     final int nodeId;
     final SimulatedCatalog catalog;
     private final VirtualWorld world;

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.agrona.concurrent.NanoClock;
 
 import io.synod.NamedLogs;
-import io.synod.simulator.WholeNodes;
+import io.synod.simulator.catalog.WholeNodes;
 
 /** Starts the programs of one run of a {@link LogsSimulation}, and injects the faults. */
 final class VirtualRun

@@ -7,7 +7,7 @@ import java.util.Random;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-import io.synod.simulator.EventQueue;
+import io.synod.simulator.environment.EventQueue;
 import io.synod.support.Causes;
 
 /** The virtual time, randomness and outcome of one run of a {@link LogsSimulation}. */

@@ -8,6 +8,6 @@
  * <dt>Advanced</dt>
  * <dd>{@link LogsHost}, {@link LogsSimulation}, {@link Program}, {@link ProgramHost}</dd>
  * </dl>
- * May import {@code io.synod.simulator} and all that it may import.
+ * May import {@code io.synod.simulator} and the packages below it.
  */
 package io.synod.simulation;

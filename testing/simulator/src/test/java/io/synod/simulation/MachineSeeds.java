@@ -3,7 +3,7 @@ package io.synod.simulation;
 
 import java.util.List;
 
-import io.synod.simulator.MachineSettings;
+import io.synod.simulator.plan.MachineSettings;
 
 /** Runs seeds with a right bank on each member, for mistakes that only the answers of a state machine show. */
 public final class MachineSeeds

@@ -20,7 +20,7 @@ import io.synod.MachineContext;
 import io.synod.MachineKind;
 import io.synod.OrderedLog;
 import io.synod.ReplicatedStateMachine;
-import io.synod.simulator.VersionedHash;
+import io.synod.simulator.workload.VersionedHash;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;

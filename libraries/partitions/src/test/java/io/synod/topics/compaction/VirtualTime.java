@@ -7,7 +7,7 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 
-import io.synod.simulator.SimExecutor;
+import io.synod.simulator.environment.SimExecutor;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

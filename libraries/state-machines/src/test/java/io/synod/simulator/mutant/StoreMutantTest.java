@@ -11,8 +11,8 @@ import org.junit.jupiter.api.TestFactory;
 
 import io.synod.simulation.Seeds;
 import io.synod.simulation.Simulation;
-import io.synod.simulator.MachinePlan;
-import io.synod.simulator.MachineSettings;
+import io.synod.simulator.plan.MachinePlan;
+import io.synod.simulator.plan.MachineSettings;
 import io.synod.store.StoreMachine;
 import io.synod.testkit.LongForm;
 

@@ -9,9 +9,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-import io.synod.simulator.CatalogRun;
-import io.synod.simulator.RemovalRun;
-import io.synod.simulator.SimReport;
+import io.synod.simulator.cluster.SimReport;
+import io.synod.simulator.run.CatalogRun;
+import io.synod.simulator.run.RemovalRun;
 import io.synod.testkit.LongForm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;

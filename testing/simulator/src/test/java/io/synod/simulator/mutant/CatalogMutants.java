@@ -4,7 +4,7 @@ package io.synod.simulator.mutant;
 import java.util.List;
 
 /**
- * Mistakes in the rules of {@code docs/internals/catalog.md}. For {@link io.synod.simulator.CatalogRun}.
+ * Mistakes in the rules of {@code docs/internals/catalog.md}. For {@link io.synod.simulator.run.CatalogRun}.
  * <p>
  * Not here, because seeds reach them too seldom: a founder that has missed the formation and never joins, an outdated
  * entry that deletes a new voter, a displaced learner that never joins again ({@code ReplicaKeeperTest}), a deleted
@@ -129,7 +129,7 @@ final class CatalogMutants
             "            order(entry, MemberChange.TRANSFER, MemberSet.of(leader));\n",
             ""));
 
-    /** For {@link io.synod.simulator.RemovalRun}. */
+    /** For {@link io.synod.simulator.run.RemovalRun}. */
     static final List<Mutant> OF_REMOVALS = List.of(
         Mutant.of("A stalled agent drains the new node that has a removed one's id", "V2", REMOVALS,
             "            asked.set(MemberSet.EMPTY);\n",

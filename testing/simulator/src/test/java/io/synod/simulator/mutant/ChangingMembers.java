@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator.mutant;
 
-import io.synod.simulator.Fault;
-import io.synod.simulator.FaultPlan;
-import io.synod.simulator.SimOptions;
-import io.synod.simulator.SimReport;
-import io.synod.simulator.SimRun;
+import io.synod.simulator.cluster.SimReport;
+import io.synod.simulator.plan.Fault;
+import io.synod.simulator.plan.FaultPlan;
+import io.synod.simulator.plan.SimOptions;
+import io.synod.simulator.run.SimRun;
 
 /** Runs seeds in which a membership of some size changes often and links fail often: others are passed over. */
 public final class ChangingMembers

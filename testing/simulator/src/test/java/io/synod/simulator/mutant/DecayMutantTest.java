@@ -7,7 +7,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-import io.synod.simulator.DecayRun;
+import io.synod.simulator.run.DecayRun;
 
 /** The simulator must find the {@link DecayMutants}. */
 @Tag("once")

@@ -7,12 +7,12 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-import io.synod.simulator.FullDiskRuns;
-import io.synod.simulator.LateEchoRun;
-import io.synod.simulator.OldSnapshotsRun;
-import io.synod.simulator.RareRuns;
-import io.synod.simulator.ReturningPeerRun;
-import io.synod.simulator.SnapshotRuns;
+import io.synod.simulator.run.FullDiskRuns;
+import io.synod.simulator.run.LateEchoRun;
+import io.synod.simulator.run.OldSnapshotsRun;
+import io.synod.simulator.run.RareRuns;
+import io.synod.simulator.run.ReturningPeerRun;
+import io.synod.simulator.run.SnapshotRuns;
 
 /** Breaks rules that random schedules rarely reach. Each has a directed run, whose first seed must kill the mutant. */
 @Tag("once")

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator.mutant;
 
-import io.synod.simulator.SimOptions;
-import io.synod.simulator.SimReport;
-import io.synod.simulator.SimRun;
+import io.synod.simulator.cluster.SimReport;
+import io.synod.simulator.plan.SimOptions;
+import io.synod.simulator.run.SimRun;
 
 /**
  * Runs the seeds of {@link FullDisks} with so many campaigns that promises fill the room that is reserved for them. The

@@ -4,9 +4,9 @@ package io.synod.simulator.mutant;
 import java.util.SplittableRandom;
 
 import io.synod.role.Limits;
-import io.synod.simulator.SimOptions;
-import io.synod.simulator.SimReport;
-import io.synod.simulator.SimRun;
+import io.synod.simulator.cluster.SimReport;
+import io.synod.simulator.plan.SimOptions;
+import io.synod.simulator.run.SimRun;
 
 /**
  * Runs seeds whose disks are so small that all of them are full soon, and stay so. In half of the runs the whole log is

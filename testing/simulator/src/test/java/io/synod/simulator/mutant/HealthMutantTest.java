@@ -9,9 +9,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 import io.synod.machine.TrialRestoreTest;
-import io.synod.simulator.AnswersRun;
-import io.synod.simulator.MachineFaultsRun;
-import io.synod.simulator.UntriedSnapshotsRun;
+import io.synod.simulator.run.AnswersRun;
+import io.synod.simulator.run.MachineFaultsRun;
+import io.synod.simulator.run.UntriedSnapshotsRun;
 import io.synod.testkit.LongForm;
 
 import static org.junit.jupiter.api.Assertions.assertNull;

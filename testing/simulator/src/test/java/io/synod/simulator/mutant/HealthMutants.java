@@ -3,7 +3,7 @@ package io.synod.simulator.mutant;
 
 import java.util.List;
 
-/** Mistakes in handling stuck and diverging state machines. For {@link io.synod.simulator.MachineFaultsRun}. */
+/** Mistakes in handling stuck and diverging state machines. For {@link io.synod.simulator.run.MachineFaultsRun}. */
 final class HealthMutants
 {
     private static final String WATCH = "applier/MachineWatch.java";

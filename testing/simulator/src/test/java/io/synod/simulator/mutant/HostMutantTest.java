@@ -9,10 +9,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-import io.synod.simulator.HostsRun;
-import io.synod.simulator.ManyLogsRun;
-import io.synod.simulator.SimReport;
-import io.synod.simulator.SuspensionRun;
+import io.synod.simulator.cluster.SimReport;
+import io.synod.simulator.run.HostsRun;
+import io.synod.simulator.run.ManyLogsRun;
+import io.synod.simulator.run.SuspensionRun;
 import io.synod.testkit.LongForm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;

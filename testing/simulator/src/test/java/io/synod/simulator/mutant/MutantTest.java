@@ -11,13 +11,13 @@ import org.junit.jupiter.api.TestFactory;
 
 import io.synod.simulation.MachineLeaseSeeds;
 import io.synod.simulation.MachineSeeds;
-import io.synod.simulator.ClocksRun;
-import io.synod.simulator.ManyLogsRun;
-import io.synod.simulator.ProducersRun;
-import io.synod.simulator.RetentionRun;
-import io.synod.simulator.SimRun;
-import io.synod.simulator.WideAreaRun;
-import io.synod.simulator.WideWindowsRun;
+import io.synod.simulator.run.ClocksRun;
+import io.synod.simulator.run.ManyLogsRun;
+import io.synod.simulator.run.ProducersRun;
+import io.synod.simulator.run.RetentionRun;
+import io.synod.simulator.run.SimRun;
+import io.synod.simulator.run.WideAreaRun;
+import io.synod.simulator.run.WideWindowsRun;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

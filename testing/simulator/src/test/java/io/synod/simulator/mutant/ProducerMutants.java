@@ -3,7 +3,7 @@ package io.synod.simulator.mutant;
 
 import java.util.List;
 
-/** Mistakes in producers and atomic appends. For {@link io.synod.simulator.ProducersRun}. */
+/** Mistakes in producers and atomic appends. For {@link io.synod.simulator.run.ProducersRun}. */
 final class ProducerMutants
 {
     private static final String TABLE = "session/ProducerTable.java";

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator.mutant;
 
-import io.synod.simulator.SimReport;
-import io.synod.simulator.SimRun;
+import io.synod.simulator.cluster.SimReport;
+import io.synod.simulator.run.SimRun;
 
-/** Runs seeds in which leaders are read from: see {@link io.synod.simulator.SimOptions#hasReads}. */
+/** Runs seeds in which leaders are read from: see {@link io.synod.simulator.plan.SimOptions#hasReads}. */
 public final class ReadingSeeds
 {
     private ReadingSeeds()

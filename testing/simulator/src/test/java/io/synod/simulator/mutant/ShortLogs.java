@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator.mutant;
 
-import io.synod.simulator.DiskOptions;
-import io.synod.simulator.SimOptions;
-import io.synod.simulator.SimReport;
-import io.synod.simulator.SimRun;
+import io.synod.simulator.cluster.SimReport;
+import io.synod.simulator.plan.DiskOptions;
+import io.synod.simulator.plan.SimOptions;
+import io.synod.simulator.run.SimRun;
 
 /** Runs seeds whose logs are as short as can be, so that members often need the snapshot of a peer. */
 public final class ShortLogs

@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 import io.synod.scripts.LostHeaderTest;
-import io.synod.simulator.DiskTorture;
-import io.synod.simulator.WriteAheadTorture;
+import io.synod.simulator.environment.DiskTorture;
+import io.synod.simulator.environment.WriteAheadTorture;
 
 /** What the journal's lives on bad disks find: each mistake of {@link StorageMutants}. */
 @Tag("once")

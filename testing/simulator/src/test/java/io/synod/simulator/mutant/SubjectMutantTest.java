@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-import io.synod.simulator.SimReport;
-import io.synod.simulator.SubjectsRun;
+import io.synod.simulator.cluster.SimReport;
+import io.synod.simulator.run.SubjectsRun;
 import io.synod.testkit.LongForm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-import io.synod.simulator.VersionsRun;
+import io.synod.simulator.run.VersionsRun;
 import io.synod.testkit.LongForm;
 
 import static org.junit.jupiter.api.Assertions.assertNull;

@@ -3,7 +3,7 @@ package io.synod.simulator.mutant;
 
 import java.util.List;
 
-/** Mistakes in activating versions of state machines. For {@link io.synod.simulator.VersionsRun}. */
+/** Mistakes in activating versions of state machines. For {@link io.synod.simulator.run.VersionsRun}. */
 final class VersionMutants
 {
     private static final String ROLLOUT = "applier/VersionRollout.java";

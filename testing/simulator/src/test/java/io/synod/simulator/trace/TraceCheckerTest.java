@@ -11,11 +11,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import io.synod.simulator.Fault;
-import io.synod.simulator.FaultPlan;
-import io.synod.simulator.SimOptions;
-import io.synod.simulator.SimReport;
-import io.synod.simulator.SimRun;
+import io.synod.simulator.cluster.SimReport;
+import io.synod.simulator.plan.Fault;
+import io.synod.simulator.plan.FaultPlan;
+import io.synod.simulator.plan.SimOptions;
+import io.synod.simulator.run.SimRun;
 import io.synod.testkit.LongForm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;

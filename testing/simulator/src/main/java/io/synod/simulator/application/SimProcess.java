@@ -1,0 +1,229 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator.application;
+
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+
+import io.synod.simulator.ProgramLog;
+import io.synod.simulator.cluster.SimLink;
+import io.synod.simulator.environment.EventQueue;
+import io.synod.simulator.environment.SimExecutor;
+
+/**
+ * A simulated process that runs a user's program once, until it finishes or crashes. It gives the program a log, an
+ * executor and a clock. All of the program's code runs here, and pauses and crashes with the process.
+ */
+public final class SimProcess implements SimExecutor.Owner
+{
+    private final SimProgram program;
+    private final EventQueue events;
+    private final Random random;
+    private final SimExecutor executor = new SimExecutor(this);
+    private final SimLog log;
+    /** The actions that became due while the process was paused. */
+    private final ArrayDeque<Runnable> late = new ArrayDeque<>();
+    /** Completes when the program has finished. */
+    private CompletableFuture<?> ending;
+    private boolean isAlive = true;
+    private long pausedUntilNs;
+    private int scheduled;
+
+    SimProcess(final SimProgram program)
+    {
+        this.program = program;
+        events = program.clients.events;
+        random = new Random(program.random.nextLong());
+        log = new SimLog(program, this);
+        program.trace("starts");
+        after(0, this::launch);
+        pollLater();
+    }
+
+    // Available to the program.
+
+    public ProgramLog log()
+    {
+        return log;
+    }
+
+    public SimExecutor executor()
+    {
+        return executor;
+    }
+
+    /** The machine's clock, which keeps running while the process is paused. */
+    @Override
+    public long nowNs()
+    {
+        return program.clock.localNs();
+    }
+
+    public int restorePhase()
+    {
+        return program.clients.cluster.restores.phase();
+    }
+
+    public Random random()
+    {
+        return random;
+    }
+
+    /** Whether the program is running or paused: false once it has finished or crashed. */
+    public boolean isAlive()
+    {
+        return isAlive;
+    }
+
+    // Called by the simulator.
+
+    private void launch()
+    {
+        try
+        {
+            ending = Objects.requireNonNull(
+                program.application.startProgram(program.client, this),
+                "start of a program must return a future, not null")
+                .whenComplete((value, thrown) -> onProgramEnd(thrown));
+        }
+        catch (final Throwable thrown)
+        {
+            fail(thrown);
+        }
+    }
+
+    private void onProgramEnd(final Throwable thrown)
+    {
+        if (isAlive && thrown != null)
+        {
+            fail(thrown);
+        }
+        else if (isAlive)
+        {
+            program.trace("has ended");
+            die();
+            program.onFinished();
+        }
+    }
+
+    @Override
+    public void fail(final Throwable thrown)
+    {
+        if (isAlive)
+        {
+            program.application.onProgramFailed(program.client, thrown);
+        }
+    }
+
+    @Override
+    public void onTaskFailed(final Throwable thrown)
+    {
+        program.trace("has a task that throws " + thrown);
+    }
+
+    /** Runs an action after a delay on the process's clock. If the process is paused then, the action waits. */
+    @Override
+    public void after(final long delayNs, final Runnable action)
+    {
+        scheduled++;
+        events.after(program.clock.elapsedNs(delayNs), () ->
+        {
+            scheduled--;
+            if (isAlive && (isPaused() || !late.isEmpty()))
+            {
+                late.add(action);
+            }
+            else if (isAlive)
+            {
+                run(action);
+            }
+        });
+    }
+
+    private void run(final Runnable action)
+    {
+        try
+        {
+            action.run();
+        }
+        catch (final Throwable thrown)
+        {
+            fail(thrown);
+        }
+    }
+
+    private void pollLater()
+    {
+        final long pauseNs = program.clients.options.clients().pauseNs();
+        events.after(program.random.between(pauseNs / 2, 3 * pauseNs / 2), () ->
+        {
+            if (isAlive && !isPaused())
+            {
+                log.poll(nowNs());
+            }
+            if (isAlive)
+            {
+                pollLater();
+            }
+        });
+    }
+
+    private boolean isPaused()
+    {
+        return events.nowNs() < pausedUntilNs;
+    }
+
+    void pause(final long durationNs)
+    {
+        program.trace("stands still");
+        pausedUntilNs = events.nowNs() + durationNs;
+        events.after(durationNs, this::resume);
+    }
+
+    private void resume()
+    {
+        if (isAlive && !isPaused())
+        {
+            program.trace("goes on");
+        }
+        while (isAlive && !isPaused() && !late.isEmpty())
+        {
+            run(late.remove());
+        }
+    }
+
+    void calm()
+    {
+        log.calm();
+        if (isPaused())
+        {
+            pausedUntilNs = 0;
+            resume();
+        }
+    }
+
+    void die()
+    {
+        isAlive = false;
+        late.clear();
+        log.crash();
+    }
+
+    List<SimLink> linksTo(final int memberId)
+    {
+        return log.linksTo(memberId);
+    }
+
+    boolean isIdle()
+    {
+        return ending != null && scheduled == 0 && late.isEmpty() && !log.isWaiting();
+    }
+
+    String describe()
+    {
+        return log.isWaiting() ? log.describe() : scheduled > 0 ? "it has scheduled tasks" :
+            "it has no pending request and no scheduled task";
+    }
+}

@@ -1,0 +1,414 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator.cluster;
+
+import java.util.List;
+
+import org.agrona.DirectBuffer;
+
+import io.synod.codecs.client.AcksDecoder;
+import io.synod.codecs.client.AppendAtomicDecoder;
+import io.synod.codecs.client.AppendBatchDecoder;
+import io.synod.codecs.client.AppendDecoder;
+import io.synod.codecs.client.AppendTaggedDecoder;
+import io.synod.codecs.client.AppendWideDecoder;
+import io.synod.codecs.client.ClientHeaderDecoder;
+import io.synod.simulator.check.ClientChecker;
+import io.synod.simulator.check.Violation;
+import io.synod.simulator.environment.SimPart;
+import io.synod.simulator.environment.SimStream;
+import io.synod.simulator.plan.SimRandom;
+import io.synod.transport.FrameError;
+import io.synod.transport.aeron.ControlledFrameHandler;
+import io.synod.transport.aeron.ResponseStream;
+import io.synod.transport.client.CommandsAdapter;
+import io.synod.transport.client.ReplyAdapter;
+import io.synod.transport.client.RequestAdapter;
+
+/**
+ * The link between one client and one member: a stream each for requests, answers and subscribed commands. While
+ * connected, it neither loses nor duplicates frames. It breaks when either side crashes, after a long network outage,
+ * or at random. A suffix of the frames in flight is then lost, and the client notices late or never.
+ */
+public final class SimLink extends SimPart
+{
+    /** The size of the field that contains the body's length. It follows a message's fixed block. */
+    private static final int BODY_HEADER_LENGTH = 4;
+    private static final int FRAMES_PER_TURN = 20;
+    private static final int CALM_LENGTH = 64;
+    /** The probability that a frame wakes the member. Other frames wait until the member next polls. */
+    private static final double WAKES_MEMBER = 0.15;
+    private static final double NOTICED_AT_ONCE = 0.3;
+
+    private final ClientHeaderDecoder header = new ClientHeaderDecoder();
+    private final ClientSide member;
+    final long connectionId;
+    private final ClientChecker checker;
+    private final SimStream requests;
+    private final SimStream answers;
+    private final SimStream commands;
+    private final List<SimStream> streams;
+    /** Whether acknowledgements of commands are lost, while all else arrives. */
+    public boolean isDeaf;
+    private boolean isClientThere = true;
+    private boolean isCalm;
+    private boolean isCut;
+    /** Whether frames can be delivered. */
+    private boolean isConnected;
+    /** Whether the client believes that the link is connected. */
+    private boolean isUp;
+    private long cuts;
+    /** Wakes the client. Null if the client polls at its own pace; then only some requests wake the member. */
+    private Runnable onArrival;
+
+    SimLink(final SimClients clients, final SimRandom random, final ClientSide member, final long connectionId)
+    {
+        super(clients.options, clients.events, random);
+        checker = clients.checker;
+        this.member = member;
+        this.connectionId = connectionId;
+        final int length = options.clients().streamLength();
+        requests = new SimStream(length);
+        answers = new SimStream(length);
+        commands = new SimStream(length);
+        streams = List.of(requests, answers, commands);
+        connectLater();
+    }
+
+    // The following methods are the client's end of the link.
+
+    /** Makes every frame sent after this call wake its receiver on arrival. */
+    void onArrival(final Runnable wakeClient)
+    {
+        onArrival = wakeClient;
+    }
+
+    boolean isUp()
+    {
+        return isUp && isClientThere;
+    }
+
+    boolean sendRequest(
+        final DirectBuffer head, final int headLength, final DirectBuffer body, final int bodyOffset, final int length)
+    {
+        if (!isUp() || requests.isFull() || drawBackPressure())
+        {
+            return false;
+        }
+        final long arrivesNs = send(requests, SimStream.join(head, headLength, body, bodyOffset, length));
+        if (length > 0)
+        {
+            member.requestBytes += length;
+            noteAppends(head, headLength, body, bodyOffset, length);
+        }
+        // A sleeping replica does not poll, so its node wakes it for each frame.
+        if (isConnected && (random.chance(WAKES_MEMBER) || isCalm && member.isNamedLog() || onArrival != null))
+        {
+            events.after(arrivesNs - events.nowNs(), member::wake);
+        }
+        return true;
+    }
+
+    private void noteAppends(
+        final DirectBuffer head, final int headLength, final DirectBuffer body, final int bodyOffset, final int length)
+    {
+        final int templateId = header.wrap(head, 0).templateId();
+        final boolean isAlone = templateId == AppendDecoder.TEMPLATE_ID;
+        final boolean isWide = templateId == AppendWideDecoder.TEMPLATE_ID;
+        final boolean isTagged = templateId == AppendTaggedDecoder.TEMPLATE_ID;
+        if (!isAlone && !isWide && !isTagged && templateId != AppendBatchDecoder.TEMPLATE_ID &&
+            templateId != AppendAtomicDecoder.TEMPLATE_ID)
+        {
+            return;
+        }
+        final int at =
+            headLength - BODY_HEADER_LENGTH - (isTagged ? AppendTaggedDecoder.BLOCK_LENGTH :
+            isWide ? AppendWideDecoder.BLOCK_LENGTH : AppendDecoder.BLOCK_LENGTH);
+        final long sessionId = head.getLong(at + AppendDecoder.sessionIdEncodingOffset());
+        final long requestId = head.getLong(at + AppendDecoder.requestIdEncodingOffset());
+        int from = bodyOffset;
+        for (long i = 0; from < bodyOffset + length; i++)
+        {
+            checker.onSent(sessionId, requestId + i, body, from + (isAlone ? 0 : Integer.BYTES));
+            from += isAlone ? length : Integer.BYTES + body.getInt(from);
+        }
+    }
+
+    private long send(final SimStream stream, final byte[] bytes)
+    {
+        final long arrivesNs = stream.send(bytes, events.nowNs() + delayNs());
+        if (random.chance(options.clients().spoilt()))
+        {
+            stream.corrupt(random);
+        }
+        return arrivesNs;
+    }
+
+    void pollReplies(final ReplyAdapter adapter)
+    {
+        for (int i = 0; i < FRAMES_PER_TURN && !isCut; i++)
+        {
+            final SimStream.Frame frame = answers.arrived(events.nowNs());
+            if (frame == null)
+            {
+                return;
+            }
+            answers.remove();
+            final long acceptedBefore = adapter.count(FrameError.NONE);
+            adapter.onFrame(frame.bytes(), 0, frame.bytes().capacity());
+            checkAccepted(frame, adapter.count(FrameError.NONE) - acceptedBefore);
+        }
+    }
+
+    /** Passes arrived commands to the client, until the client applies back-pressure. */
+    void pollCommands(final CommandsAdapter adapter)
+    {
+        for (int i = 0; i < FRAMES_PER_TURN && !isCut; i++)
+        {
+            final SimStream.Frame frame = commands.arrived(events.nowNs());
+            final long acceptedBefore = adapter.count(FrameError.NONE);
+            if (frame == null || !adapter.onFrame(frame.bytes(), 0, frame.bytes().capacity()))
+            {
+                return;
+            }
+            commands.remove();
+            checkAccepted(frame, adapter.count(FrameError.NONE) - acceptedBefore);
+        }
+    }
+
+    private void checkAccepted(final SimStream.Frame frame, final long accepted)
+    {
+        Violation.check(accepted == (frame.isCorrupted() ? 0 : 1), "W1",
+            "connection {} accepted {} frames, but must accept an intact frame and reject a corrupted one",
+            connectionId, accepted);
+    }
+
+    /** Called when the client crashes. A prefix of its requests in flight may still arrive. */
+    void crash()
+    {
+        isClientThere = false;
+        requests.lose(random.between(0, requests.size()));
+        events.after(lingerNs(), this::breakOff);
+    }
+
+    boolean isGone()
+    {
+        return !isClientThere && !isConnected;
+    }
+
+    // The following methods are the member's end of the link.
+
+    /** Passes arrived requests to the node, until it applies back-pressure, and returns their number. */
+    int pollRequests(final ControlledFrameHandler handler, final RequestAdapter adapter)
+    {
+        int count = 0;
+        for (; count < FRAMES_PER_TURN && !isCut && isConnected; count++)
+        {
+            final SimStream.Frame frame = requests.arrived(events.nowNs());
+            final long acceptedBefore = adapter.count(FrameError.NONE);
+            if (frame == null || !handler.onFrame(frame.bytes(), 0, frame.bytes().capacity()) || !member.isAlive())
+            {
+                Violation.check(frame == null || !member.isNamedLog() || !member.isAlive(), "isolation",
+                    "a named log left a frame of connection {} unread, which blocks the other logs on that stream",
+                    connectionId);
+                break;
+            }
+            requests.remove();
+            checkAccepted(frame, adapter.count(FrameError.NONE) - acceptedBefore);
+            if (!frame.isCorrupted())
+            {
+                member.onTaken(frame.bytes());
+            }
+        }
+        return count;
+    }
+
+    /** Called when the member crashes. A prefix of the frames that it sent may still arrive. */
+    void onMemberCrash()
+    {
+        isConnected = false;
+        requests.lose(0);
+        answers.lose(random.between(0, answers.size()));
+        commands.lose(random.between(0, commands.size()));
+        noticeLater();
+    }
+
+    void onMemberStart()
+    {
+        connectLater();
+    }
+
+    // The following methods inject and heal faults.
+
+    public void cut()
+    {
+        isCut = true;
+        final long cutId = ++cuts;
+        events.after(lingerNs(), () ->
+        {
+            if (isCut && cutId == cuts)
+            {
+                breakOff();
+            }
+        });
+    }
+
+    public void heal()
+    {
+        if (isCut)
+        {
+            isCut = false;
+            connectLater();
+        }
+    }
+
+    /**
+     * Drops frames in flight without either side noticing. The bits of {@code selected} select requests (1), answers
+     * (2) and commands (4).
+     */
+    void loseSilently(final int selected)
+    {
+        for (int i = 0; i < streams.size(); i++)
+        {
+            if ((selected >> i & 1) != 0)
+            {
+                streams.get(i).lose(random.between(0, streams.get(i).size()));
+            }
+        }
+    }
+
+    public void calm()
+    {
+        isCalm = true;
+        streams.forEach(stream -> stream.widen(CALM_LENGTH));
+        heal();
+        connectLater();
+    }
+
+    String describe()
+    {
+        return "(" + requests.size() + ", " + answers.size() + ", " + commands.size() + (isConnected ? ")" : ") lost");
+    }
+
+    private void breakOff()
+    {
+        isConnected = false;
+        streams.forEach(stream -> stream.lose(0));
+        noticeLater();
+    }
+
+    private void noticeLater()
+    {
+        if (random.chance(NOTICED_AT_ONCE))
+        {
+            isUp = false;
+            return;
+        }
+        events.after(lingerNs(), () -> isUp &= isConnected);
+    }
+
+    private void connectLater()
+    {
+        events.after(delayNs() + random.exponential(options.delayNs()), this::connect);
+    }
+
+    private void connect()
+    {
+        if (isConnected || isCut || !isClientThere || !member.isAlive())
+        {
+            return;
+        }
+        // Requests from the previous connection must not arrive.
+        requests.lose(0);
+        isConnected = true;
+        isUp = true;
+        if (onArrival != null)
+        {
+            onArrival.run();
+        }
+    }
+
+    private boolean drawBackPressure()
+    {
+        return !isCalm && random.chance(options.backPressure());
+    }
+
+    private long lingerNs()
+    {
+        final long timeoutNs = options.timing().leaderTimeoutNs();
+        return isCalm ? timeoutNs / 4 : random.exponential(timeoutNs);
+    }
+
+    private long delayNs()
+    {
+        final long delayNs = options.delayNs() / 4 + random.between(0, 2 * options.delayNs());
+        return isCalm ? Math.min(delayNs, options.timing().heartbeatIntervalNs() / 2) : delayNs;
+    }
+
+    ResponseStream openAnswers()
+    {
+        return new Responses(answers);
+    }
+
+    ResponseStream openCommands()
+    {
+        return new Responses(commands);
+    }
+
+    /** A stream that a member has opened to the client. Sending after it is closed is a violation. */
+    private final class Responses implements ResponseStream
+    {
+        private final SimStream stream;
+        private boolean isClosed;
+
+        Responses(final SimStream stream)
+        {
+            this.stream = stream;
+        }
+
+        @Override
+        public boolean offer(
+            final DirectBuffer head, final int headLength, final DirectBuffer body, final int offset, final int length)
+        {
+            Violation.check(!isClosed, "B2", "a frame was sent on connection {} after it was closed", connectionId);
+            if (!isConnected || !member.isAlive() || stream.isFull() || drawBackPressure())
+            {
+                return false;
+            }
+            if (isDeaf && stream == answers && header.wrap(head, 0).templateId() == AcksDecoder.TEMPLATE_ID)
+            {
+                return true;
+            }
+            final long arrivesNs = send(stream, SimStream.join(head, headLength, body, offset, length));
+            if (onArrival != null)
+            {
+                events.after(arrivesNs - events.nowNs(), onArrival);
+            }
+            return true;
+        }
+
+        @Override
+        public boolean offerPaced(
+            final DirectBuffer head, final int headLength, final DirectBuffer body, final int offset, final int length)
+        {
+            return offer(head, headLength, body, offset, length);
+        }
+
+        @Override
+        public boolean isConnected()
+        {
+            return isConnected;
+        }
+
+        @Override
+        public boolean isFailed()
+        {
+            return false;
+        }
+
+        @Override
+        public void close()
+        {
+            isClosed = true;
+        }
+    }
+}

@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator.cluster;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+import io.synod.client.MemberLinks;
+import io.synod.client.Members;
+import io.synod.simulator.plan.SimRandom;
+import io.synod.transport.client.ClientIdentity;
+import io.synod.transport.client.CommandsAdapter;
+import io.synod.transport.client.CommandsInbox;
+import io.synod.transport.client.ReplyAdapter;
+import io.synod.transport.client.ReplyInbox;
+import io.synod.transport.client.RequestEncoder;
+import io.synod.transport.client.RequestOutbox;
+
+/** The links from one client instance to all members. */
+public final class SimLinks implements MemberLinks
+{
+    /**
+     * The batch limit in bytes, enough for a few commands. Only one client in four uses batching, because unbatched
+     * commands test more: they fill more slots, so members have more chances to disagree.
+     */
+    private static final int BATCH_LENGTH = 128;
+
+    /** A subscriber's flow-control window. It is small, so that credit runs out often. */
+    private static final int CREDIT_WINDOW = 1024;
+
+    private final long connectionId;
+    private final ClientIdentity identity;
+    private final boolean isNamedLog;
+    private final int[] memberIds;
+    private final List<SimLink> links = new ArrayList<>();
+    private final List<RequestOutbox> outboxes = new ArrayList<>();
+    private ReplyAdapter replies;
+    private CommandsAdapter commands;
+
+    SimLinks(final SimClients clients, final SimRandom random, final long connectionId)
+    {
+        final List<SimMember> members = clients.cluster.members;
+        this.connectionId = connectionId;
+        identity = members.get(0).clientSide.identity;
+        isNamedLog = identity.groupId() != 0;
+        memberIds = IntStream.range(0, members.size()).toArray();
+        for (int i = 0; i < memberIds.length; i++)
+        {
+            final ClientSide side = members.get(i).clientSide;
+            final SimLink link = new SimLink(clients, random, side, connectionId);
+            side.attach(link);
+            links.add(link);
+            outboxes.add(new RequestEncoder(identity, i, connectionId, link::sendRequest));
+        }
+    }
+
+    @Override
+    public int[] memberIds()
+    {
+        return memberIds;
+    }
+
+    @Override
+    public boolean isNamedLog()
+    {
+        return isNamedLog;
+    }
+
+    @Override
+    public int creditWindow()
+    {
+        return isNamedLog ? CREDIT_WINDOW : 0;
+    }
+
+    @Override
+    public int maxCommandLength()
+    {
+        return Integer.MAX_VALUE;
+    }
+
+    @Override
+    public int maxBatchLength(final int memberId)
+    {
+        return (connectionId & 3) == 0 ? BATCH_LENGTH : 0;
+    }
+
+    @Override
+    public boolean isUp(final int memberId)
+    {
+        return links.get(memberId).isUp();
+    }
+
+    @Override
+    public RequestOutbox outbox(final int memberId)
+    {
+        return outboxes.get(memberId);
+    }
+
+    @Override
+    public boolean sendConnect(final int memberId)
+    {
+        return outboxes.get(memberId)
+            .sendConnect((int)connectionId, (int)connectionId, "aeron:udp?endpoint=localhost:1");
+    }
+
+    public void deliverRepliesTo(final ReplyInbox inbox)
+    {
+        replies = new ReplyAdapter(identity, connectionId, inbox);
+    }
+
+    public void deliverCommandsTo(final CommandsInbox inbox)
+    {
+        commands = new CommandsAdapter(identity, connectionId, inbox);
+    }
+
+    public SimLink link(final int memberId)
+    {
+        return links.get(memberId);
+    }
+
+    public void pollReplies()
+    {
+        links.forEach(link -> link.pollReplies(replies));
+    }
+
+    public void pollCommands()
+    {
+        links.forEach(link -> link.pollCommands(commands));
+    }
+
+    public String describe(final Members known)
+    {
+        final StringBuilder text = new StringBuilder(" members");
+        for (int i = 0; i < memberIds.length; i++)
+        {
+            text.append(known.isServing(i) ? " serving " : isUp(i) ? " up " : " down ").append(i);
+            text.append(links.get(i).describe());
+        }
+        return text.toString();
+    }
+
+    public void onArrival(final Runnable wakeClient)
+    {
+        links.forEach(link -> link.onArrival(wakeClient));
+    }
+
+    public void crash()
+    {
+        links.forEach(SimLink::crash);
+    }
+
+    public void calm()
+    {
+        links.forEach(SimLink::calm);
+    }
+}
