@@ -227,10 +227,7 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
             Math.min(windowsFor(peer), mailbox.received.capacity() / WINDOW_LENGTH - 1) : 1;
     }
 
-    /**
-     * Returns the number of windows that fill the round trip to a peer. A peer with an older release supports only one
-     * window. Its round trip is not measured, so the result for it is 1.
-     */
+    /** Returns the number of windows that fill the round trip to a peer; 1 until that is measured. */
     private int windowsFor(final int sender)
     {
         return (int)Math.min(MAX_WINDOWS, 1 + view.roundTripNs(sender) / WINDOW_NS);

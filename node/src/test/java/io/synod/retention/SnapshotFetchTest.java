@@ -260,7 +260,7 @@ final class SnapshotFetchTest
     }
 
     @Test
-    void asksAnOlderReleaseForOneWindowAtATime()
+    void asksAnUnmeasuredPeerForOneWindowAtATime()
     {
         mailbox.received.expect(8 * WINDOW);
         arrives(77, 1);

@@ -25,8 +25,8 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  * <p>
  * All fields are little-endian. This class also defines the bodies of session entries, shown with their lengths in
  * bytes. A {@link EntryKind#SESSION_CLOSE} body is {@code sessionId(8) reason(4) zero(4)}. A {@link
- * EntryKind#SESSION_OPEN} body is {@code owner(8)}, or empty if the session has no owner. Release 0.0.3 uses only the
- * lower 32 bits of the owner. In a producer's session, a {@link ProducerDescriptor} follows the owner.
+ * EntryKind#SESSION_OPEN} body is {@code owner(8)}, or empty if the session has no owner. A stored owner may have only
+ * its lower 32 bits. In a producer's session, a {@link ProducerDescriptor} follows the owner.
  */
 @Internal
 public final class BatchDescriptor
@@ -170,7 +170,7 @@ public final class BatchDescriptor
         return entry.length() == 0 ? 0 : entry.buffer().getLong(entry.offset(), LITTLE_ENDIAN);
     }
 
-    /** Whether an entry opens a producer's session. Releases before 0.2.0 reject such an entry. */
+    /** Whether an entry opens a producer's session. */
     public static boolean opensProducer(final Entry entry)
     {
         return entry.kind() == EntryKind.SESSION_OPEN && entry.length() > OPEN_LENGTH;

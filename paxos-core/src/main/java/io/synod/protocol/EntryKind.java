@@ -29,15 +29,11 @@ public final class EntryKind
 
     /**
      * The first entry that a cluster decides after it was restored from a backup. State machines then skip ahead in the
-     * numbers that they issue, such as fencing tokens, so that none repeats. Releases before 0.0.3 reject this kind of
-     * entry.
+     * numbers that they issue, such as fencing tokens, so that none repeats.
      */
     public static final byte RESTORED = 7;
 
-    /**
-     * Activates a version of a state machine; see {@link VersionDescriptor}. Releases before 0.3.0 reject this kind of
-     * entry.
-     */
+    /** Activates a version of a state machine; see {@link VersionDescriptor}. */
     public static final byte VERSION = 8;
     /**
      * Uses up the requests of a conditional append that has failed; see {@link Rejection}. Releases before 1.1.0 reject

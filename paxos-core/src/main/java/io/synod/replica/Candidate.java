@@ -192,7 +192,7 @@ final class Candidate extends ReplicaPart
         final long timeoutNs =
             config.timing().leaderTimeoutNs() + times.longestRoundTripNs(links.goodVoters(step.nowNs())) +
             (isFetching ? times.deliveryNs(lastHolder, step.nowNs()) : 0);
-        final boolean mayFetchAgain = isFetching && times.speaksVersion3(lastHolder) &&
+        final boolean mayFetchAgain = isFetching && times.isMeasured(lastHolder) &&
             MemberSet.contains(links.good(step.nowNs()), lastHolder) && fetchTimer.losses() <= TOLERATED_LOSSES;
         return mayFetchAgain ? MAX_FETCH_TIMEOUTS * timeoutNs : timeoutNs;
     }

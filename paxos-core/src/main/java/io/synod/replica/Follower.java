@@ -120,12 +120,12 @@ final class Follower extends ReplicaPart
     /**
      * Returns the {@code decidedThrough} in the leader's last heartbeat. It may be higher than the value in the current
      * accept, because heartbeats can overtake accepts on a busy link. Returns {@code Slot.NONE} if the round-trip time
-     * to the leader has not been measured, as with a leader that runs an old release.
+     * to the leader has not been measured yet.
      */
     private long decidedByHeartbeat(final long ballot)
     {
         final int leader = Ballot.memberId(ballot);
-        return times.speaksVersion3(leader) && links.leaderBallot(leader) == ballot ?
+        return times.isMeasured(leader) && links.leaderBallot(leader) == ballot ?
             links.decidedThrough(leader) : Slot.NONE;
     }
 
@@ -182,7 +182,7 @@ final class Follower extends ReplicaPart
         final long followed = elector.followedBallot();
         final boolean wasLeader =
             followed != Ballot.NONE && Ballot.memberId(followed) == from && links.leaderBallot(from) == followed;
-        if (wasLeader && heartbeat.leaderBallot() != followed && heartbeat.leaderAlive() && times.speaksVersion3(from))
+        if (wasLeader && heartbeat.leaderBallot() != followed && heartbeat.leaderAlive() && times.isMeasured(from))
         {
             elector.deferToCandidate(step.nowNs(), links.goodVoters(step.nowNs()));
         }
@@ -195,7 +195,7 @@ final class Follower extends ReplicaPart
         {
             catchUp.onOther(from, entry.slot(), log.filledThrough(), step.nowNs());
             step.ignore(Ignored.UNWANTED_FILL);
-            if (entry.slot() > log.filledThrough() + 1 && times.speaksVersion3(from))
+            if (entry.slot() > log.filledThrough() + 1 && times.isMeasured(from))
             {
                 early.add(entry);
             }

@@ -92,7 +92,7 @@ final class Leader extends ReplicaPart
 
     void end()
     {
-        if (handOver.isActive() && times.speaksVersion3(handOver.to()))
+        if (handOver.isActive() && times.isMeasured(handOver.to()))
         {
             // Give the successor time to win. If it is distant, its prepare may arrive long after a near peer's nack.
             elector.deferToCandidate(step.nowNs(), MemberSet.of(handOver.to()));

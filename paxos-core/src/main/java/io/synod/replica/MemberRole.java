@@ -148,7 +148,7 @@ final class MemberRole extends ReplicaPart
     private void onDeposedBy(final int rival)
     {
         final long roundTripNs = times.roundTripNs(rival);
-        if (times.speaksVersion3(rival) && step.nowNs() - electedNs < config.timing().leaderTimeoutNs() + roundTripNs)
+        if (times.isMeasured(rival) && step.nowNs() - electedNs < config.timing().leaderTimeoutNs() + roundTripNs)
         {
             elector.deferToCandidate(step.nowNs(), MemberSet.of(rival));
         }

@@ -13,9 +13,8 @@ import io.synod.session.SavedPositions;
 
 /**
  * Decides which entries a leader proposes for named subscriptions, and which clients may request them. Only the leader
- * checks who owns a subscription. All members apply every decided entry, so they keep the same positions even if some
- * run an earlier release that ignores owners. The check reads only decided state, and therefore waits while an
- * undecided entry may change an owner.
+ * checks who owns a subscription. All members apply every decided entry, so they keep the same positions. The check
+ * reads only decided state, and therefore waits while an undecided entry may change an owner.
  */
 final class PositionRules
 {
@@ -133,8 +132,8 @@ final class PositionRules
         final long slot = entries.propose(nextSequence, positions.name(i), 0, positions.name(i).capacity());
         if (slot > 0)
         {
-            // Propose the owner again, for members that started from an earlier release's snapshot, which has no
-            // owners. It does no harm if this proposal is refused.
+            // Propose the owner again, for members that started from a snapshot without owners. It does no harm if
+            // this proposal is refused.
             proposeOwner(i, positions.owner(i));
         }
         return slot;

@@ -40,10 +40,7 @@ final class RemovalShutdown
         return !membership.get().isMember(memberId) || membership.digest(memberId) != ownDigest;
     }
 
-    /**
-     * Whether this member may shut down: enough of the other voters have known of its removal for a leader timeout. The
-     * delay is for releases before 0.1.0, which report the removal before it is durable on their disk.
-     */
+    /** Whether this member may shut down: enough other voters have known of its removal for a leader timeout. */
     boolean checkMayShutDown()
     {
         if (!isRemoved() || !isKnown())

@@ -291,7 +291,7 @@ public final class Replica extends ReplicaPart
     /**
      * Opens a session and returns its id, or a {@link Proposal} code. The session is open once {@link
      * #decidedThrough()} reaches the id while this member still leads at the same ballot. The owner is as in {@link
-     * SessionTable#ownerOf}. Releases before 0.0.3 support only 0, which means no owner.
+     * SessionTable#ownerOf}. 0 means no owner.
      */
     public long openSession(final long owner)
     {

@@ -168,7 +168,7 @@ public final class ReplicaView extends ReplicaPart
         return links.silenceNs(peer, step.nowNs());
     }
 
-    /** The round trip to a peer as heartbeats measure it; 0 if it is unknown, or the peer runs an older release. */
+    /** The round trip to a peer as heartbeats measure it; 0 if it is unknown. */
     public long roundTripNs(final int peer)
     {
         return times.roundTripNs(peer);

@@ -65,7 +65,7 @@ public final class CatchUp
         final int leaderId = MemberSet.first(leader);
         final boolean isAnswered = decidedThrough + 1 >= requestLimit;
         if (behindSinceNs == NEVER || decidedThrough > seenDecided && !hasHole ||
-            times.speaksVersion3(leaderId) && (hasHole || isAnswered && hasDelayedStream(leaderId, nowNs)))
+            times.isMeasured(leaderId) && (hasHole || isAnswered && hasDelayedStream(leaderId, nowNs)))
         {
             behindSinceNs = nowNs;
         }
@@ -111,7 +111,7 @@ public final class CatchUp
      */
     public void onStreamed(final int leader, final long nowNs)
     {
-        if (behindSinceNs != NEVER && times.speaksVersion3(leader) && !times.isDown(leader, nowNs))
+        if (behindSinceNs != NEVER && times.isMeasured(leader) && !times.isDown(leader, nowNs))
         {
             behindSinceNs = nowNs;
         }
@@ -150,7 +150,7 @@ public final class CatchUp
     {
         final int peer = MemberSet.nextInTurn(peers, timer.peer());
         final long slotLimit =
-            times.speaksVersion3(peer) ? slotLimit(peer, fromSlot, chainFrom) : fromSlot + fetchSlots;
+            times.isMeasured(peer) ? slotLimit(peer, fromSlot, chainFrom) : fromSlot + fetchSlots;
         if (!outbox.sendFetch(peer, fromSlot, slotLimit))
         {
             return 0;

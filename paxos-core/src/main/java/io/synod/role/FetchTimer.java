@@ -40,7 +40,7 @@ public final class FetchTimer
     /** Called when a fetch is sent to one of {@code peers}. The timeout doubles once all of them have been tried. */
     public void onAsked(final int to, final long peers, final boolean isRepeated, final long nowNs)
     {
-        losses = isRepeated && times.speaksVersion3(to) ? losses + 1 : 0;
+        losses = isRepeated && times.isMeasured(to) ? losses + 1 : 0;
         expiries = losses / MemberSet.size(peers);
         peer = to;
         progressNs = nowNs;
@@ -50,7 +50,7 @@ public final class FetchTimer
 
     public void onStored(final int from, final long nowNs)
     {
-        isResponding |= from == peer && times.speaksVersion3(peer);
+        isResponding |= from == peer && times.isMeasured(peer);
         progressNs = nowNs;
         losses = 0;
         expiries = 0;
@@ -63,7 +63,7 @@ public final class FetchTimer
      */
     public boolean onOther(final int from, final long slotsAhead, final long nowNs)
     {
-        if (isDropped || !times.speaksVersion3(peer))
+        if (isDropped || !times.isMeasured(peer))
         {
             return slotsAhead > 0;
         }
@@ -78,7 +78,7 @@ public final class FetchTimer
     /** Called when an accept arrives. The fetch response may be queued behind more accepts. */
     public void onAccept(final int from, final long nowNs)
     {
-        if (from == peer && times.speaksVersion3(peer))
+        if (from == peer && times.isMeasured(peer))
         {
             acceptNs = nowNs;
         }
@@ -87,7 +87,7 @@ public final class FetchTimer
     /** Called when the next entry has arrived but was not stored. The timeout then allows no time for delivery. */
     public void onDropped()
     {
-        isDropped = times.speaksVersion3(peer);
+        isDropped = times.isMeasured(peer);
     }
 
     public boolean isLost(final long nowNs)
@@ -116,7 +116,7 @@ public final class FetchTimer
     public boolean cancelRest(
         final Outbox outbox, final long fromSlot, final long slotLimit, final int next, final long nowNs)
     {
-        return next != peer && fromSlot + 1 < slotLimit && times.speaksVersion3(peer) && !times.isDown(peer, nowNs) &&
+        return next != peer && fromSlot + 1 < slotLimit && times.isMeasured(peer) && !times.isDown(peer, nowNs) &&
             outbox.sendFetch(peer, fromSlot, fromSlot + 1);
     }
 

@@ -130,20 +130,13 @@ public final class LinkTimes
         return longestNs;
     }
 
-    /** Whether there is an estimate. */
+    /**
+     * Whether there is an estimate. There is none until a peer's first echo, and the rules for slow links apply only
+     * from then on.
+     */
     public boolean isMeasured(final int peer)
     {
         return roundTripNs(peer) != 0;
-    }
-
-    /**
-     * Whether a peer is known to speak version 3 of the wire format or a later one, and so to follow the rules for slow
-     * links. The core does not see versions, but only such a peer echoes timestamps. The result is false for any peer
-     * until its first echo, so the rules for older releases must be safe for all peers.
-     */
-    public boolean speaksVersion3(final int peer)
-    {
-        return isMeasured(peer);
     }
 
     /** How long to wait for the response to a short message. */
@@ -187,13 +180,10 @@ public final class LinkTimes
         return (int)Math.min(MAX_FETCH_FACTOR, 1 + roundTripNs(peer) / ROUND_TRIP_PER_FETCH_NS);
     }
 
-    /**
-     * Whether the link to a peer is down. Always false for a peer on an older release, whose heartbeats may merely be
-     * queued behind its entries.
-     */
+    /** Whether the link to a peer is down. False until the link has been measured. */
     boolean isDown(final int peer, final long nowNs)
     {
-        return speaksVersion3(peer) && !links.isGood(peer, nowNs);
+        return isMeasured(peer) && !links.isGood(peer, nowNs);
     }
 
     /** A peer's last decided slot, according to its last heartbeat. */

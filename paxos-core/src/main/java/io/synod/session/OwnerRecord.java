@@ -12,9 +12,8 @@ import io.synod.protocol.SubscriptionDescriptor;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 /**
- * Records who owns a named subscription, in the log and in snapshots. For compatibility, the record is stored in the
- * name field of a {@link SubscriptionDescriptor} that removes a subscription. The record begins with a blank, which no
- * real name does, so members of earlier releases accept it and remove nothing.
+ * Records who owns a named subscription, in the log and in snapshots. The record is stored in the name field of a
+ * {@link SubscriptionDescriptor} that removes a subscription. It begins with a blank, which no real name does.
  * <pre>
  *    0       1                                           17
  *   +-------+-------------------------------------------+- - - - - - - - - - - - - - - -+

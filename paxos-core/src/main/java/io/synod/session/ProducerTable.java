@@ -261,7 +261,7 @@ public final class ProducerTable
 
     /**
      * Serializes the producers for a snapshot: a {@link #HEAD_LENGTH header} and a {@link ProducerDescriptor} each. The
-     * runs of an open session precede its row, as another row of the same name, which earlier releases overwrite.
+     * runs of an open session precede its row, as another row of the same name.
      */
     DirectBuffer copy()
     {

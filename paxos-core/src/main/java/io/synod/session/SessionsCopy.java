@@ -22,15 +22,13 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  * <p>
  * The session's 64-bit {@link SessionTable#ownerOf owner} is stored in two parts. Its low 32 bits are in the high 32
  * bits of the field "number of sequences". Its high 32 bits, unless they are 0, are stored as an extra sequence before
- * the oldest one, with the sign bit set. Earlier releases ignore that extra sequence, because they treat a negative
- * sequence as one that is no longer retained.
+ * the oldest one, with the sign bit set.
  * <p>
  * If the session's {@link SequenceRuns} reach further back than these sequences, then the id of their first request and
- * their cells come first, each with the sign bit set. The owner's high bits then follow even if they are 0, because
- * 1.0.0 takes the last negative sequence for them.
+ * their cells come first, each with the sign bit set. The owner's high bits then follow even if they are 0, so
+ * that they are always the last negative sequence.
  * <p>
- * The {@linkplain ProducerTable#copy producers} follow the sessions, and are copied in one step. Releases before 0.2.0
- * reject a snapshot with producers as malformed, so they cannot silently lose the producers.
+ * The {@linkplain ProducerTable#copy producers} follow the sessions, and are copied in one step.
  */
 public final class SessionsCopy
 {

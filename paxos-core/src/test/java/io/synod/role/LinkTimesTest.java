@@ -60,7 +60,7 @@ final class LinkTimesTest
     }
 
     @Test
-    void echoesOfAnotherClockAndOlderReleasesGiveNoEstimate()
+    void echoesOfAnotherClockAndHeartbeatsWithoutTimesGiveNoEstimate()
     {
         links.hear(1, 3_600_000 * MS, 0, START);
         links.hear(1, Long.MIN_VALUE, 0, START);
@@ -117,7 +117,7 @@ final class LinkTimesTest
     void aLaterEntryShowsALossUnlessItMayBelongToAnEarlierFetch()
     {
         timer.onAsked(1, 0b10, false, START);
-        assertTrue(timer.onOther(1, 5, START), "an older release sends short ranges");
+        assertTrue(timer.onOther(1, 5, START), "an unmeasured peer is asked for short ranges");
 
         links.hear(1, MS, 1, START);
         assertFalse(timer.onOther(1, 5, START));

@@ -158,7 +158,7 @@ final class ProducerTableTest
     void aSessionFromAnOldSnapshotCountsTheRequestsWhoseSequencesAreForgotten()
     {
         final long sessionId = open("a", 0);
-        // Release 0.3.0 stores a producer as it was when its session opened.
+        // A snapshot without runs stores a producer as it was when its session opened.
         final DirectBuffer withoutRuns = producers.copy();
         for (int request = 1; request <= 100; request++)
         {

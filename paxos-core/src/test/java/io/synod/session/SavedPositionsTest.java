@@ -69,7 +69,7 @@ final class SavedPositionsTest
         assertEquals(names, listed);
     }
 
-    /** Earlier releases check the same of each descriptor, and no client can create a name with a blank. */
+    /** Every descriptor gets the same check, and no client can create a name with a blank. */
     @Test
     void anOwnerIsCopiedAsTheRemovalOfANameThatCannotExist()
     {

@@ -271,7 +271,7 @@ public final class BackfillTest
     }
 
     @Test
-    void itInstallsAtOnceIfThePeersRunAnOlderRelease()
+    void itInstallsAtOnceIfNoPeerReportsWhatItRetains()
     {
         assertTrue(run(0, 0, 0));
         assertLog(11, 10);

@@ -104,7 +104,7 @@ final class GrowingPublication implements AutoCloseable
         {
             shrinkIfUnused(flow);
         }
-        else if (flow != null && flow.path.isFar() && shortTermLength < FAR_TERM_LENGTH && flow.reportsDelivery() &&
+        else if (flow != null && flow.path.isFar() && shortTermLength < FAR_TERM_LENGTH &&
             inFlight(flow) >= shortTermLength / 4 && clock.nanoTime() - resizeAtNs >= 0 && permits.tryAcquire())
         {
             hasPermit = true;

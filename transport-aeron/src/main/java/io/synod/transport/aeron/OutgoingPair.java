@@ -80,17 +80,6 @@ final class OutgoingPair implements AutoCloseable
         return !isDraining && current().offer(head, headLength, body, bodyOffset, bodyLength);
     }
 
-    /** Sends a short frame on the stream that is not in use, so that it overtakes the other frames. */
-    boolean overtake(
-        final DirectBuffer head,
-        final int headLength,
-        final DirectBuffer body,
-        final int bodyOffset,
-        final int bodyLength)
-    {
-        return (isLong ? shortFrames : longFrames).offer(head, headLength, body, bodyOffset, bodyLength);
-    }
-
     private void switchBackIfDue(final int frameLength)
     {
         final long nowNs = clock.nanoTime();

@@ -36,10 +36,7 @@ final class PeerStreams implements AutoCloseable
     private final BulkPacer pacer = new BulkPacer();
     private final NanoClock clock;
     private final HeartbeatFlood flood;
-    /**
-     * The separate stream for heartbeats. It never connects to a peer of release 0.0.3 or older. Such a peer gets
-     * heartbeats on whichever stream of {@link #ordered} is not in use.
-     */
+    /** The separate stream for heartbeats. Until it has connected, heartbeats queue in {@link #ordered}. */
     private final OutgoingStream heartbeats;
     /** Null until a stream has connected. */
     private volatile PathFlow path;
@@ -80,7 +77,7 @@ final class PeerStreams implements AutoCloseable
         }
         return heartbeats.isConnected() ?
             heartbeats.offer(head, headLength, body, bodyOffset, bodyLength) :
-            ordered.overtake(head, headLength, body, bodyOffset, bodyLength);
+            ordered.offer(head, headLength, body, bodyOffset, bodyLength);
     }
 
     /**

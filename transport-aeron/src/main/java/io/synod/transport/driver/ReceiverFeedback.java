@@ -8,9 +8,8 @@ import io.aeron.driver.media.ImageConnection;
 /**
  * Adapts the NAKs and the window of an incoming stream to the round-trip time, which the sender reports in its RTT
  * probes ({@link PathFlow}). Aeron asks only for the first gap, so it would repair one loss per round trip. Here each
- * gap is requested as soon as it appears, and again at intervals. Streams from senders that do not probe (releases up
- * to 0.0.3) are left to Aeron, because those senders have no congestion control. Belongs to the driver's receiver
- * thread.
+ * gap is requested as soon as it appears, and again at intervals. A stream is left to Aeron until its
+ * sender has probed. Belongs to the driver's receiver thread.
  */
 final class ReceiverFeedback
 {

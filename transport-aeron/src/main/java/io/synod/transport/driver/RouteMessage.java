@@ -13,8 +13,7 @@ import java.util.Arrays;
  *   | "SYNR" | 0 0 FF FF | kind | token | cookie | address | port |
  *   +--------+-----------+------+-------+--------+---------+------+
  * </pre>
- * Numbers are big-endian. Aeron sees the datagram as an extension frame, which members before release 0.1.0 ignore. An
- * answer is as long as its request.
+ * Numbers are big-endian. Aeron sees the datagram as an extension frame. An answer is as long as its request.
  *
  * @param token  the client's random name for the route.
  * @param cookie a value that the member derives from the source address that it saw. A request that returns it proves

@@ -55,16 +55,9 @@ public final class StreamFlow
     private final Retransmissions retransmissions = new Retransmissions();
     private final AtomicLong sentPosition = new AtomicLong();
     private volatile long deliveredPosition;
-    /**
-     * The value of {@link #sentPosition} when the last echoed probe was sent. Receivers of releases up to 0.0.3 report
-     * no position in their echoes, so for them this position counts as delivered.
-     */
-    private volatile long assumedPosition;
     private volatile boolean isStuck;
     /** When the stream last sent data or a heartbeat. */
     private long sentNs;
-    private long lastProbe;
-    private long probedPosition;
     /** Where Aeron has last sent a datagram of this stream; null if the socket is connected. */
     private InetSocketAddress address;
     private boolean isResending;
@@ -123,7 +116,7 @@ public final class StreamFlow
     private int sendWithoutData(final ByteBuffer datagram)
     {
         path.quiet.expire(clock.nanoTime());
-        final boolean isInTransit = deliveredPosition() < sentPosition.getPlain() && isReliable;
+        final boolean isInTransit = deliveredPosition < sentPosition.getPlain() && isReliable;
         // An idle stream waits a little longer than a client does between keep-alives, which then replace heartbeats.
         final long intervalNs = isInTransit ? quietNs() / 2 : quietNs() + quietNs() / 8;
         if (intervalNs > 0 && SentStream.isPlainHeartbeat(datagram) && clock.nanoTime() - sentNs < intervalNs)
@@ -190,15 +183,11 @@ public final class StreamFlow
         onDelivered(stream.position(termId, termOffset));
     }
 
-    /** Handles a probe's echo, which reports the receiver's gap-free position plus 1. Releases up to 0.0.3 report 0. */
+    /** Handles a probe's echo, which reports the receiver's gap-free position plus 1. */
     void onEcho(final long value, final long report)
     {
         onDelivered(report - 1);
         path.onEcho(value, clock.nanoTime());
-        if (report == 0 && value == lastProbe)
-        {
-            assumedPosition = probedPosition;
-        }
     }
 
     private void onDelivered(final long position)
@@ -303,12 +292,10 @@ public final class StreamFlow
 
     private void probe()
     {
-        lastProbe = path.nextProbe(clock.nanoTime());
-        probedPosition = sentPosition.getPlain();
         // Aeron ignores a probe's receptionDelta, so that field carries the round-trip time to ReceiverFeedback.
         probe.sessionId(publication.sessionId())
             .streamId(publication.streamId())
-            .echoTimestampNs(lastProbe)
+            .echoTimestampNs(path.nextProbe(clock.nanoTime()))
             .receptionDelta(path.window.roundTrip.baseNs())
             .receiverId(0)
             .version(HeaderFlyweight.CURRENT_VERSION)
@@ -327,16 +314,7 @@ public final class StreamFlow
     /** The position up to which the receiver is known to have the stream. Any thread may call this. */
     public long deliveredPosition()
     {
-        return Math.max(deliveredPosition, assumedPosition);
-    }
-
-    /**
-     * Whether the receiver's echoes report its position; those of releases up to 0.0.3 do not. The result starts as
-     * true, and becomes false when a probe sent after some data is echoed without a position. Any thread may call this.
-     */
-    public boolean reportsDelivery()
-    {
-        return assumedPosition == 0;
+        return deliveredPosition;
     }
 
     /** Whether the stream cannot continue, because a datagram is too long for the path. Any thread may call this. */

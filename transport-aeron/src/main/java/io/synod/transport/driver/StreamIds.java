@@ -4,7 +4,7 @@ package io.synod.transport.driver;
 /** The ids of Aeron's streams. The driver's sockets tell from the id who may send on a stream, and how to send it. */
 public final class StreamIds
 {
-    /** Stream of heartbeats between members; never retransmitted. Releases up to 0.0.3 do not subscribe to it. */
+    /** Stream of heartbeats between members; never retransmitted. */
     public static final int HEARTBEATS_STREAM_ID = 0;
 
     /** Stream of frames between members. */

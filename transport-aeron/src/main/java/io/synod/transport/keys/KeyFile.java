@@ -49,8 +49,7 @@ import io.synod.system.PortableFiles;
  * processes that have no credentials.
  * <p>
  * A {@code client} or {@code restricted} line may have the word {@value #SEE_GRANTS} in place of the rights. The grants
- * are then listed in separate lines of the form {@code grant NAME GRANT}. Older releases reject such a file. Their
- * error message quotes that word, which tells the user to upgrade.
+ * are then listed in separate lines of the form {@code grant NAME GRANT}.
  */
 public final class KeyFile
 {

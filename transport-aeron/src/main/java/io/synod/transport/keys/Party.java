@@ -16,9 +16,9 @@ import io.synod.protocol.ConfigException;
  * are inputs to the derivation of the party's key, so a client cannot claim more than it was given. The methods without
  * a log name describe the default log; {@link #on} returns the party's view of a named log.
  * <p>
- * Each party has one canonical text, in one of two forms. The <em>form of release 0.1.0</em> contains a single grant,
- * such as {@code billing read,logs=billing/}, and is used whenever it can express the party. The <em>grant form</em>
- * has one word for each grant, and older releases reject it.
+ * Each party has one canonical text, in one of two forms. The <em>short form</em> contains a single grant, such as
+ * {@code billing read,logs=billing/}, and is used whenever it can express the party. The <em>grant form</em> has one
+ * word for each grant.
  */
 public final class Party
 {
@@ -28,7 +28,7 @@ public final class Party
     /** Any process that has the cluster's secret. */
     public static final Party MEMBER = new Party("", EnumSet.allOf(Right.class), "", ALL_LOGS);
 
-    /** With these three limits, a party's text in the form of release 0.1.0 fits that release's limit of 127 bytes. */
+    /** With these three limits, a party's text in the short form has at most 127 bytes. */
     private static final int MAX_NAME_LENGTH = 40;
     private static final int MAX_PREFIX_LENGTH = 60;
     private static final int MAX_LOGS_LENGTH = 56;
@@ -106,7 +106,7 @@ public final class Party
     }
 
     /**
-     * Creates a client with grants, in the text form of release 0.1.0 if that form can express them.
+     * Creates a client with grants, in the short form if that form can express them.
      *
      * @throws ConfigException if the name is invalid.
      */
@@ -165,7 +165,7 @@ public final class Party
         return name;
     }
 
-    /** The rights on the default log. For a party in the form of release 0.1.0, the rights of its only grant. */
+    /** The rights on the default log. For a party in the short form, the rights of its only grant. */
     public Set<Right> rights()
     {
         return rights;
@@ -183,7 +183,7 @@ public final class Party
         return grants;
     }
 
-    /** Whether the party's text has one word for each grant, because the form of release 0.1.0 cannot express it. */
+    /** Whether the party's text has one word for each grant, because the short form cannot express it. */
     public boolean hasGrantForm()
     {
         return logs == null;
@@ -370,7 +370,7 @@ public final class Party
         return equals >= 0 && !word.substring(0, equals + 1).endsWith(LOGS);
     }
 
-    /** Reads the form of release 0.1.0; null if the words are too few or too many. */
+    /** Reads the short form; null if the words are too few or too many. */
     static Party parse(final String... words)
     {
         if (words.length < 2 || words.length > 3)

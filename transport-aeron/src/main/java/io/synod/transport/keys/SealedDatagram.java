@@ -18,7 +18,6 @@ import java.util.OptionalInt;
  *   +--------+------+--------+----------+-------------+-------+--------+--------+-----+
  * </pre>
  * If the encoded party is longer than 127 bytes, {@code partyLength} takes two bytes and has its highest bit set.
- * Release 0.1.0 rejects such a datagram.
  */
 final class SealedDatagram
 {

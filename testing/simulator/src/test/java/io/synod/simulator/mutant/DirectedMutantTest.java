@@ -72,7 +72,7 @@ final class DirectedMutantTest
                 ";")), 20),
         MutantGroup.of(RareRuns.SlowRival.class, List.of(
             Mutant.of("A new leader campaigns at once against its distant rival", "13, V14", "replica/MemberRole.java",
-                "times.speaksVersion3(rival) && ",
+                "times.isMeasured(rival) && ",
                 "rival < 0 && ")), 20),
         MutantGroup.of(RareRuns.StaleRequest.class, List.of(
             Mutant.of("A connection that began with a stale request refuses all later ones", "5, V3",
