@@ -13,7 +13,7 @@ module io.synod.simulator
     exports io.synod.simulation;
     exports io.synod.simulator;
     exports io.synod.simulator.cluster to io.synod.tools;
-    exports io.synod.simulator.plan to io.synod.tools;
+    exports io.synod.simulator.plan;
     exports io.synod.simulator.run to io.synod.tools;
     exports io.synod.testing;
 }
