@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -87,11 +86,6 @@ final class StoreRightsTest
         }
     }
 
-    @BeforeEach
-    void start()
-    {
-    }
-
     private CompletableFuture<Void> send(final Caller caller, final byte[] command)
     {
         return new StoreLog(new ClientLog(caller)).submit(command, (revision, in) -> null);
@@ -124,7 +118,6 @@ final class StoreRightsTest
         log = new DirectLog(machine);
     }
 
-    /** The new machine knows no cluster version, as while a member has been down since startup. */
     @Test
     void aPrefixInFoldersGivesOnlyItsKeysAndLeases()
     {
@@ -311,7 +304,7 @@ final class StoreRightsTest
         final long empty = grant(SERVICE);
         assertIsForeign(ANN, empty);
 
-        final DirectBuffer renewal = new UnsafeBuffer(Request.of(Request.RENEW, empty));
+        final DirectBuffer renewal = new UnsafeBuffer(Request.renew(List.of(empty)));
         log.submit(Request.ofTenant(new Tenant("ann", "t/", true), renewal, 0, renewal.capacity())).join();
 
         assertIsForeign(BOB, empty);
