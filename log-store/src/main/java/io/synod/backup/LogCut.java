@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.backup;
 
+import org.agrona.concurrent.UnsafeBuffer;
+
 import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.Entry;
 import io.synod.protocol.EntryChecksum;
@@ -36,11 +38,18 @@ final class LogCut
     private void cut(final Entry entry, final int commands)
     {
         int length = 0;
-        for (int i = 0; i < commands; i++)
+        int lastHeader = 0;
+        int lastCount = 0;
+        for (int left = commands; left > 0; left -= lastCount)
         {
+            lastHeader = length;
+            lastCount = Math.min(left, BatchDescriptor.commandsAt(entry.buffer(), entry.offset() + length));
             length += BatchDescriptor.storedLength(entry.buffer(), entry.offset() + length);
         }
-        entry.commandCount(commands).body(entry.buffer(), entry.offset(), length);
+        final UnsafeBuffer body = new UnsafeBuffer(new byte[length]);
+        body.putBytes(0, entry.buffer(), entry.offset(), length);
+        BatchDescriptor.putCommandsAt(body, lastHeader, lastCount);
+        entry.commandCount(commands).body(body, 0, length);
         entry.checksum(checksum.compute(entry));
     }
 }

@@ -28,8 +28,8 @@ final class RequestWindow
     /** Bytes before each request: its length. */
     static final int HEAD_LENGTH = CommandList.HEAD_LENGTH;
 
-    /** More commands than an entry of 2 MiB holds. */
-    private static final int MAX_LONG_REQUESTS = 1 << 17;
+    /** More commands than the Kafka gateway accepts in a batch. */
+    private static final int MAX_LONG_REQUESTS = 1 << 18;
     private static final int MIN_REQUESTS = 16;
     private static final int MIN_BYTES = 1 << 10;
     /** A buffer up to this size survives {@link #trim}, because the next requests would allocate it again. */

@@ -89,6 +89,23 @@ final class BatchRewriter
         entry.body(batch, 0, length);
     }
 
+    /** Gives each command of a packed entry its own header. The result is the same for all subscriptions. */
+    void unpack(final Entry entry)
+    {
+        if (owner != this || builtFrom != entry.firstSequence())
+        {
+            begin(entry);
+            while (commands.next())
+            {
+                addCommand(commands.subjectLength());
+            }
+            commands.clear();
+            owner = this;
+            builtFrom = entry.firstSequence();
+        }
+        entry.body(batch, 0, length);
+    }
+
     private void begin(final Entry entry)
     {
         if (batch.capacity() > KEPT_LENGTH && entry.length() == 0)

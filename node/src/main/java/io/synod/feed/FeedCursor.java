@@ -67,6 +67,10 @@ final class FeedCursor
         {
             rewriter.strip(this, into);
         }
+        if (isRead && !selection.readsPacked() && BatchDescriptor.isPacked(into))
+        {
+            rewriter.unpack(into);
+        }
         return isRead;
     }
 

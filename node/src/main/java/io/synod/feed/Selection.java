@@ -8,8 +8,9 @@ import io.synod.support.SubjectFilter;
  *
  * @param filter        null for all commands.
  * @param readsSubjects false for a client before 1.1.0, which gets the commands without their subjects.
+ * @param readsPacked   false for a client of 1.1.0, which gets a header for each command of a packed batch.
  */
-public record Selection(SubjectFilter filter, boolean readsSubjects)
+public record Selection(SubjectFilter filter, boolean readsSubjects, boolean readsPacked)
 {
-    public static final Selection ALL = new Selection(null, true);
+    public static final Selection ALL = new Selection(null, true, true);
 }

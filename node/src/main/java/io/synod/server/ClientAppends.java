@@ -298,11 +298,19 @@ final class ClientAppends
             return replica.offer(connection.sessionId, requestId, buffer, offset, length);
         }
         final long result = isTagged ? replica.offerTagged(connection.sessionId, requestId, buffer, offset, length) :
-            replica.offerAll(connection.sessionId, requestId, buffer, offset, length);
+            offerAll(connection.sessionId, requestId, buffer, offset, length);
         // Close the session if replacements have made the list too long. The client cannot know that, and would resend
         // the list forever.
         connection.isCloseWanted |= result == Proposal.TOO_LONG;
         return result;
+    }
+
+    private long offerAll(
+        final long sessionId, final long requestId, final DirectBuffer list, final int offset, final int length)
+    {
+        final long result = replica.offerAll(sessionId, requestId, list, offset, length);
+        return result == Proposal.TOO_LONG && services.requirePacking() ?
+            replica.offerPacked(sessionId, requestId, list, offset, length) : result;
     }
 
     private boolean onNotTaken(final Connection connection, final long sessionId, final long result, final long nowNs)

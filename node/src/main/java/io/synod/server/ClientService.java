@@ -459,7 +459,9 @@ public final class ClientService implements RunInbox, DeniedAppends
         if (readers.admits(connectionId, nowNs))
         {
             final boolean readsSubjects = connections.find(connectionId).version >= MemberState.SUBJECTS_SINCE_VERSION;
-            feeds.subscribe(connectionId, subscriptionId, fromSequence, new Selection(filter, readsSubjects));
+            final boolean readsPacked = connections.find(connectionId).version >= MemberState.OUTCOMES_SINCE_VERSION;
+            feeds.subscribe(
+                connectionId, subscriptionId, fromSequence, new Selection(filter, readsSubjects, readsPacked));
         }
     }
 

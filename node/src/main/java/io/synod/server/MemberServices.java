@@ -50,6 +50,12 @@ public interface MemberServices
         return false;
     }
 
+    /** Whether all members read packed batches, which came with the same release as refusals. */
+    default boolean requirePacking()
+    {
+        return requireRefusals();
+    }
+
     /** The protocol version that all members have reached; 0 while it is unknown. */
     default int clusterVersion()
     {

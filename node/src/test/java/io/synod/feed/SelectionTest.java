@@ -66,7 +66,7 @@ class SelectionTest
     @Test
     void onlyMatchesAndProgressAreSent()
     {
-        subscribe(new Selection(SubjectFilter.of("wanted"), true));
+        subscribe(new Selection(SubjectFilter.of("wanted"), true, true));
         feeds.work(5, 0);
         assertEquals(List.of("1+200 in 80 wanted"), sent, "progress alone waits for 10 ms");
         feeds.work(5, 10_000_000);
@@ -76,7 +76,7 @@ class SelectionTest
     @Test
     void aTurnScansOnlyAPartOfALongLog()
     {
-        subscribe(new Selection(SubjectFilter.of("none"), true));
+        subscribe(new Selection(SubjectFilter.of("none"), true, true));
         feeds.work(1_000_000, 0);
         assertTrue(feeds.work(1_000_000, 0) > 0, "the thread must not sleep");
         assertTrue(reads < 200, reads + " entries were read");
@@ -85,7 +85,7 @@ class SelectionTest
     @Test
     void anOldClientGetsTheCommandsWithoutTheirSubjects()
     {
-        subscribe(new Selection(null, false));
+        subscribe(new Selection(null, false, true));
         feeds.work(2, 0);
         assertEquals(List.of("1+100 in 3200", "101+100 in 3200"), sent);
     }

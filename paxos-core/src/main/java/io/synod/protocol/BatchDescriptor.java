@@ -23,6 +23,10 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  * also has <i>skips</i>, which are headers with the flags 2. Each stands for {@code requestId} commands. The
  * second byte of the flags is 0, unless the command is the substitute for a refused one: see {@link #substitution}.
  * <p>
+ * A <i>packed</i> batch has one atomic append that would otherwise be too long. Its first header has the flags 4. The
+ * header of an empty command then also stands for as many further ones, with the next request ids, as the third byte of
+ * its flags says.
+ * <p>
  * All fields are little-endian. This class also defines the bodies of session entries, shown with their lengths in
  * bytes. A {@link EntryKind#SESSION_CLOSE} body is {@code sessionId(8) reason(4) zero(4)}. A {@link
  * EntryKind#SESSION_OPEN} body is {@code owner(8)}, or empty if the session has no owner. A stored owner may have only
@@ -44,12 +48,17 @@ public final class BatchDescriptor
     /** A session was closed because its owner was silent for too long. */
     public static final int EXPIRED = 2;
 
+    /** The most empty commands that share a header. */
+    static final int MAX_SHARING = 256;
+
     private static final int REQUEST_ID_OFFSET = 8;
     private static final int LENGTH_OFFSET = 16;
     private static final int SUBJECT_OFFSET = 20;
     private static final int SUBSTITUTION_OFFSET = 22;
+    private static final int REPEATS_OFFSET = 23;
     private static final int HAS_SUBJECTS = 1;
     private static final int SKIP = 2;
+    private static final int PACKED = 4;
 
     private BatchDescriptor()
     {
@@ -90,7 +99,31 @@ public final class BatchDescriptor
 
     private static int flags(final DirectBuffer buffer, final int offset)
     {
-        return buffer.getInt(offset + SUBJECT_OFFSET, LITTLE_ENDIAN) >>> Byte.SIZE & 0xff_00_ff;
+        return buffer.getByte(offset + SUBJECT_OFFSET + 1);
+    }
+
+    /** The number of commands that a header stands for. It is 1, except for empty commands in a packed batch. */
+    public static int commandsAt(final DirectBuffer buffer, final int offset)
+    {
+        return 1 + (buffer.getByte(offset + REPEATS_OFFSET) & 0xff);
+    }
+
+    /** Sets {@link #commandsAt}, for a header that was just written. */
+    public static void putCommandsAt(final MutableDirectBuffer buffer, final int offset, final int count)
+    {
+        buffer.putByte(offset + REPEATS_OFFSET, (byte)(count - 1));
+    }
+
+    public static boolean isPacked(final Entry entry)
+    {
+        return entry.kind() == EntryKind.BATCH && entry.length() >= HEADER_LENGTH &&
+            flags(entry.buffer(), entry.offset()) == PACKED;
+    }
+
+    /** Marks a complete batch as packed. That needs feature level 8. */
+    public static void markPacked(final MutableDirectBuffer buffer, final int batchOffset)
+    {
+        buffer.putByte(batchOffset + SUBJECT_OFFSET + 1, (byte)PACKED);
     }
 
     /** Why the leader has stored this command in place of the client's: a cause of {@link Rejection}, or 0. */
@@ -216,14 +249,16 @@ public final class BatchDescriptor
                 return false;
             }
             final int flags = flags(buffer, offset + at);
-            if (flags != 0 && (flags != HAS_SUBJECTS || at > 0) ||
+            final int count = commandsAt(buffer, offset + at);
+            if (flags != 0 && (flags != HAS_SUBJECTS && flags != PACKED || at > 0) ||
+                count > 1 && (commandLength > 0 || flags(buffer, offset) != PACKED) ||
                 substitution(buffer, offset + at) > Rejection.LIMIT_REACHED ||
                 subjectLength(buffer, offset + at) > 0 && flags(buffer, offset) != HAS_SUBJECTS)
             {
                 return false;
             }
             at += storedLength(buffer, offset + at);
-            commands++;
+            commands += count;
         }
         return at == length && commands == commandCount && commands > 0;
     }

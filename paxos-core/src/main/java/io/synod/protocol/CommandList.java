@@ -71,4 +71,29 @@ public final class CommandList
         }
         return total;
     }
+
+    /** As {@link #batchLength}, for a {@linkplain BatchDescriptor#isPacked packed} batch. */
+    public static long packedLength(final DirectBuffer buffer, final int offset, final int length)
+    {
+        long total = 0;
+        int at = offset;
+        while (at < offset + length)
+        {
+            total += BatchDescriptor.alignedLength(lengthAt(buffer, at));
+            at += lengthAt(buffer, at) + HEAD_LENGTH * sharingAt(buffer, at, offset + length);
+        }
+        return total;
+    }
+
+    /** The number of commands from this index on that share one header in a packed batch; at least 1. */
+    public static int sharingAt(final DirectBuffer buffer, final int index, final int limit)
+    {
+        final int most = Math.min(BatchDescriptor.MAX_SHARING, (limit - index) / HEAD_LENGTH);
+        int count = 0;
+        while (count < most && lengthAt(buffer, index + count * HEAD_LENGTH) == 0)
+        {
+            count++;
+        }
+        return Math.max(1, count);
+    }
 }

@@ -193,6 +193,24 @@ final class Leader extends ReplicaPart
         return result == Proposal.JOURNAL_FULL ? refusalForNoSpace() : result;
     }
 
+    long offerPacked(
+        final long sessionId, final long firstRequestId, final DirectBuffer list, final int offset, final int length)
+    {
+        final long unpacked = offerAll(sessionId, firstRequestId, list, offset, length);
+        final long packedBytes = CommandList.packedLength(list, offset, length);
+        if (unpacked != Proposal.TOO_LONG || packedBytes > limits.maxAtomicLength())
+        {
+            return unpacked;
+        }
+        space.expect((int)packedBytes);
+        closeBatch();
+        final long noCapacity = refusal((int)packedBytes);
+        final long last = noCapacity != 0 ? noCapacity :
+            proposer.offerPacked(sessionId, firstRequestId, list, offset, length, step.timeNs());
+        closeBatch(); // A packed batch has nothing else, because it cannot have subjects.
+        return last == Proposal.JOURNAL_FULL ? refusalForNoSpace() : last;
+    }
+
     /** Returns {@code WINDOW_FULL} while a lack of journal space may be temporary, and then {@code JOURNAL_FULL}. */
     long refusalForNoSpace()
     {

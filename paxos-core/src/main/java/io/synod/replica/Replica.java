@@ -216,6 +216,15 @@ public final class Replica extends ReplicaPart
             leader.offerAll(sessionId, firstRequestId, list, offset, length) : Proposal.NOT_LEADER);
     }
 
+    /** As {@link #offerAll}, but packs empty commands if the entry would be too long. All members must read that. */
+    public long offerPacked(
+        final long sessionId, final long firstRequestId, final DirectBuffer list, final int offset, final int length)
+    {
+        step.begin();
+        return step.end(memberRole.isLeader() ?
+            leader.offerPacked(sessionId, firstRequestId, list, offset, length) : Proposal.NOT_LEADER);
+    }
+
     /**
      * As {@link #offerAll}, for one or more well-formed {@link io.synod.protocol.TaggedCommand}s. If a condition fails,
      * the requests are used up, and the result is a {@link io.synod.protocol.Rejection}. It becomes final like a

@@ -140,6 +140,35 @@ public final class Proposer
         return nextSequence + commandCount - 1;
     }
 
+    /** As {@link #offerAll}, in a new packed batch, which the caller must close before it adds anything else. */
+    public long offerPacked(
+        final long sessionId,
+        final long firstRequestId,
+        final DirectBuffer list,
+        final int offset,
+        final int length,
+        final long timeNs)
+    {
+        if (!open((int)CommandList.packedLength(list, offset, length), timeNs))
+        {
+            return Proposal.JOURNAL_FULL;
+        }
+        int count = 0;
+        int at = offset;
+        while (at < offset + length)
+        {
+            final int header = bodyOffset + bodyLength;
+            final int sharing = CommandList.sharingAt(list, at, offset + length);
+            put(sessionId, firstRequestId + count, list, at + CommandList.HEAD_LENGTH, CommandList.lengthAt(list, at));
+            BatchDescriptor.putCommandsAt(journal.bodyBuffer(), header, sharing);
+            at += CommandList.lengthAt(list, at) + CommandList.HEAD_LENGTH * sharing;
+            count += sharing;
+        }
+        BatchDescriptor.markPacked(journal.bodyBuffer(), bodyOffset);
+        number(sessionId, firstRequestId, count);
+        return lastSequence();
+    }
+
     /**
      * As {@link #offerAll}, for {@link TaggedCommand}s that take at most {@code bytes}. It ignores their conditions.
      */

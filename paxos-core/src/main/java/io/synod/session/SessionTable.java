@@ -347,8 +347,8 @@ public final class SessionTable
             int count = 0;
             do
             {
+                count += BatchDescriptor.commandsAt(body, at);
                 at += BatchDescriptor.storedLength(body, at);
-                count++;
             }
             while (done + count < entry.commandCount() && BatchDescriptor.sessionId(body, at) == sessionId &&
                 BatchDescriptor.requestId(body, at) == requestId + count &&

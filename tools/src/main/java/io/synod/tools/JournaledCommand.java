@@ -11,6 +11,7 @@ import io.synod.journal.RecordDescriptor;
 import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.Entry;
 import io.synod.protocol.EntryKind;
+import io.synod.transport.client.BatchCursor;
 
 /** A command in a journal record. The prefix is its first bytes as text, with a dot for each unprintable byte. */
 record JournaledCommand(long sequence, long sessionId, long requestId, int length, String prefix)
@@ -27,15 +28,12 @@ record JournaledCommand(long sequence, long sessionId, long requestId, int lengt
     static List<JournaledCommand> allOf(final Entry batch)
     {
         final List<JournaledCommand> commands = new ArrayList<>();
-        final DirectBuffer buffer = batch.buffer();
-        int offset = batch.offset();
-        for (int i = 0; i < batch.commandCount(); i++)
+        final BatchCursor each =
+            new BatchCursor().wrap(batch.buffer(), batch.offset(), batch.length(), batch.firstSequence());
+        while (each.next())
         {
-            final int length = BatchDescriptor.length(buffer, offset);
-            commands.add(new JournaledCommand(batch.firstSequence() + i, BatchDescriptor.sessionId(buffer, offset),
-                BatchDescriptor.requestId(buffer, offset), length,
-                printable(buffer, offset + BatchDescriptor.HEADER_LENGTH, Math.min(length, PREFIX_LENGTH))));
-            offset += BatchDescriptor.storedLength(buffer, offset);
+            commands.add(new JournaledCommand(each.sequence(), each.sessionId(), each.requestId(), each.length(),
+                printable(each.buffer(), each.offset(), Math.min(each.length(), PREFIX_LENGTH))));
         }
         return commands;
     }

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -39,6 +40,7 @@ import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceRespo
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -310,10 +312,7 @@ class RecordRequestsTest
     void packsABatchThatKafkaAcceptsIntoOneEntry(final int count, final int length, final boolean storesBatches)
         throws Exception
     {
-        final Random random = new Random(1);
-        final String[] values = Stream.generate(() -> random.ints(length, 1, 128)
-            .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append).toString())
-            .limit(count).toArray(String[]::new);
+        final String[] values = randomValues(count, length);
         storeBatches(storesBatches);
 
         assertStoredInOneEntry(values);
@@ -321,10 +320,67 @@ class RecordRequestsTest
         assertEquals("" + count, send(batch("next")));
     }
 
+    /** The most records that Kafka's default limit holds without compression, and the most that the gateway takes. */
+    @ParameterizedTest
+    @CsvSource({"116000, 0, none, 5, true", "45000, 14, none, 5, false", "250000, 1, gzip, 5, true",
+        "250000, 1, zstd, -1, false", "100000, 1, none, -1, true"})
+    void storesABatchWhoseHeadersExceedAnEntry(
+        final int count, final int length, final String codec, final long timestampMs, final boolean storesBatches)
+        throws Exception
+    {
+        final String[] values = randomValues(count, length);
+        final MemoryRecords batch = compressed(codec, timestampMs, values);
+        storeBatches(storesBatches);
+
+        assertStoredInOneEntry(batch.slice(0, batch.sizeInBytes()), values);
+        cluster.stopGateway(0);
+        cluster.startGateway(0);
+        raw = cluster.raw(0);
+        assertEquals("0", send(batch));
+        assertEquals("" + count, send(batch("next")));
+    }
+
+    @Test
+    void storesABatchThatCompressesOnlyAsAWhole() throws Exception
+    {
+        final String[] values = Collections.nCopies(8000, "").toArray(String[]::new);
+        Arrays.fill(values, 0, 4, randomValues(1, 950_000)[0]);
+
+        assertStoredInOneEntry(compressed("zstd", 5, values), values);
+    }
+
+    @Test
+    void rejectsMoreRecordsThanTheStatedLimit() throws Exception
+    {
+        assertEquals("MESSAGE_TOO_LARGE", send(compressed("gzip", 5, values(250_001, 0))));
+    }
+
+    private static MemoryRecords compressed(final String codec, final long timestampMs, final String[] values)
+    {
+        final MemoryRecords batch = MemoryRecords.withIdempotentRecords(Compression.of(codec).build(), 7, (short)0, 0,
+            Stream.of(values).map(value -> new SimpleRecord(timestampMs, value.getBytes(StandardCharsets.UTF_8)))
+            .toArray(SimpleRecord[]::new));
+        assertTrue(batch.sizeInBytes() <= 1_048_588, "Kafka would reject " + batch.sizeInBytes() + " bytes");
+        return batch;
+    }
+
+    private static String[] randomValues(final int count, final int length)
+    {
+        final Random random = new Random(1);
+        return Stream.generate(() -> random.ints(length, 1, 128)
+            .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append).toString())
+            .limit(count).toArray(String[]::new);
+    }
+
     private void assertStoredInOneEntry(final String[] values) throws Exception
     {
+        assertStoredInOneEntry(idempotent(7, 0, 0, values), values);
+    }
+
+    private void assertStoredInOneEntry(final MemoryRecords batch, final String[] values) throws Exception
+    {
         final int count = values.length;
-        assertEquals("0", send(idempotent(7, 0, 0, values)));
+        assertEquals("0", send(batch));
 
         final Set<Long> entryTimes = new HashSet<>();
         try (Subscription all = cluster.node(0).log(topic + "/0")
@@ -369,7 +425,7 @@ class RecordRequestsTest
     }
 
     @ParameterizedTest
-    @CsvSource({"30, 100000, true", "30, 100000, false", "90000, 1, true"})
+    @CsvSource({"30, 100000, true", "30, 100000, false"})
     void rejectsABatchThatFitsNoEntry(final int count, final int length, final boolean storesBatches) throws Exception
     {
         storeBatches(storesBatches);

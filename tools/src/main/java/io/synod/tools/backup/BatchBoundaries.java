@@ -8,12 +8,12 @@ import org.agrona.DirectBuffer;
 import io.synod.LogOptions;
 import io.synod.backup.BackupInput;
 import io.synod.backup.BackupReader;
-import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.Entry;
 import io.synod.topics.format.StoredBatch;
 import io.synod.topics.format.TopicLogs;
 import io.synod.topics.format.TransactionTag;
+import io.synod.transport.client.BatchCursor;
 
 /** Keeps a restore from ending inside a {@link StoredBatch}, which would lose the batch's earlier records too. */
 public final class BatchBoundaries
@@ -46,13 +46,13 @@ public final class BatchBoundaries
     private static void check(final Entry entry, final long through, final String option)
     {
         final DirectBuffer buffer = entry.buffer();
-        int offset = entry.offset();
-        for (long sequence = entry.firstSequence(); sequence < entry.nextSequence(); sequence++)
+        final BatchCursor each = new BatchCursor().wrap(buffer, entry.offset(), entry.length(), entry.firstSequence());
+        while (each.next())
         {
-            final int length = BatchDescriptor.length(buffer, offset);
-            final int tag = TransactionTag.lengthIn(buffer, offset + BatchDescriptor.HEADER_LENGTH, length);
-            final int command = offset + BatchDescriptor.HEADER_LENGTH + tag;
-            final boolean isPayload = StoredBatch.isPayload(buffer, command, length - tag);
+            final long sequence = each.sequence();
+            final int tag = TransactionTag.lengthIn(buffer, each.offset(), each.length());
+            final int command = each.offset() + tag;
+            final boolean isPayload = StoredBatch.isPayload(buffer, command, each.length() - tag);
             final long before = sequence - (isPayload ? StoredBatch.count(buffer, command) : 1);
             if (before < through && through < sequence)
             {
@@ -60,7 +60,6 @@ public final class BatchBoundaries
                     sequence + ", which can be restored only as a whole: use " + (before > 0 ? before + " or " : "") +
                     sequence);
             }
-            offset += BatchDescriptor.storedLength(buffer, offset);
         }
     }
 }

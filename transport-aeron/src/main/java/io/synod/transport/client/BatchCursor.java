@@ -22,6 +22,8 @@ public final class BatchCursor
     private int limit;
     private long nextSequence;
     private int at;
+    /** How many commands after the current one share its header. */
+    private int sharing;
 
     /** Starts before the first command of a batch, which must be well formed. */
     public BatchCursor wrap(final DirectBuffer batch, final int offset, final int length, final long firstSequence)
@@ -30,6 +32,7 @@ public final class BatchCursor
         next = offset;
         limit = offset + length;
         nextSequence = firstSequence;
+        sharing = 0;
         return this;
     }
 
@@ -43,14 +46,31 @@ public final class BatchCursor
 
     public boolean next()
     {
+        if (sharing > 0)
+        {
+            passSharing(1);
+            return true;
+        }
         if (next >= limit)
         {
             return false;
         }
         at = next;
         next += BatchDescriptor.storedLength(buffer, at);
+        sharing = BatchDescriptor.commandsAt(buffer, at) - 1;
         nextSequence++;
         return true;
+    }
+
+    private void passSharing(final int count)
+    {
+        sharing -= count;
+        nextSequence += count;
+    }
+
+    private boolean isShared(final int header)
+    {
+        return BatchDescriptor.commandsAt(buffer, header) > 1;
     }
 
     /** Moves to the next command that is not before a sequence, and passes a filter. The batch may contain skips. */
@@ -78,9 +98,13 @@ public final class BatchCursor
     /** The number of consecutive empty commands from the current one on, up to {@code maxCount}. */
     public int emptyRun(final int maxCount)
     {
+        if (isShared(at))
+        {
+            return Math.min(maxCount, sharing + 1);
+        }
         final int most = Math.min(maxCount, (limit - at) / BatchDescriptor.HEADER_LENGTH);
         int count = 0;
-        while (count < most && BatchDescriptor.HEADER_LENGTH ==
+        while (count < most && !isShared(at + count * BatchDescriptor.HEADER_LENGTH) && BatchDescriptor.HEADER_LENGTH ==
             BatchDescriptor.storedLength(buffer, at + count * BatchDescriptor.HEADER_LENGTH))
         {
             count++;
@@ -91,6 +115,11 @@ public final class BatchCursor
     /** Moves to the last of the first {@code count} commands of an {@link #emptyRun}. */
     public void passEmpty(final int count)
     {
+        if (isShared(at))
+        {
+            passSharing(count - 1);
+            return;
+        }
         next = at + count * BatchDescriptor.HEADER_LENGTH;
         at = next - BatchDescriptor.HEADER_LENGTH;
         nextSequence += count - 1;
@@ -101,7 +130,7 @@ public final class BatchCursor
     {
         while (nextSequence < sequence && next())
         {
-            // Skips one command.
+            passSharing((int)Math.min(sharing, sequence - nextSequence));
         }
         return this;
     }
@@ -143,7 +172,7 @@ public final class BatchCursor
 
     public long requestId()
     {
-        return BatchDescriptor.requestId(buffer, at);
+        return BatchDescriptor.requestId(buffer, at) + BatchDescriptor.commandsAt(buffer, at) - 1 - sharing;
     }
 
     public DirectBuffer buffer()

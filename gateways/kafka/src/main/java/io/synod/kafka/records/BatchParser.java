@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.stream.Stream;
 
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
@@ -90,6 +91,11 @@ final class BatchParser
         {
             return !entries.isEmpty() && !hasDistantStubs() && LongBatches.lengthOf(entries) <= maxLength;
         }
+
+        boolean fitsPacked(final long maxLength)
+        {
+            return !entries.isEmpty() && LongBatches.packedLengthOf(entries) <= maxLength;
+        }
     }
 
     Batch parse(final BaseRecords sent, final short version, final long maxTimestampMs, final boolean mayStoreBatch)
@@ -150,13 +156,28 @@ final class BatchParser
     {
         final List<List<byte[]>> stored = mayStoreBatch ? asBatches(batch, data, records, survey) : List.of();
         final Form usual = stored.isEmpty() ? asSingleRecords(records, survey) : Form.ofBatches(stored);
-        if (usual.fits(maxLength) || batch.sizeInBytes() > KAFKA_MAX_LENGTH || survey.lacksTimestamp)
+        if (usual.fits(maxLength) || batch.sizeInBytes() > KAFKA_MAX_LENGTH)
         {
             return usual;
         }
-        final Form asSent = mayStoreBatch ? usual : Form.ofBatches(asBatches(batch, data, records, survey));
-        final Form packed = asSent.fits(maxLength) ? asSent : Form.ofBatches(rebuild(BatchCodec.GZIP, records));
-        return packed.fits(maxLength) ? packed : usual;
+        final Form asSent = stored.isEmpty() ? Form.ofBatches(asDenseBatches(batch, data, records, survey)) : usual;
+        if (asSent.fits(maxLength))
+        {
+            return asSent;
+        }
+        final Form zipped = Form.ofBatches(rebuild(BatchCodec.GZIP, records));
+        // A form that needs no packing comes first, because members of 1.1.0 store it too.
+        return zipped.fits(maxLength) ? zipped : Stream.of(asSent, zipped, whole(batch, data, survey))
+            .filter(form -> form.fitsPacked(maxLength)).findFirst().orElse(usual);
+    }
+
+    /** Records that repeat each other may compress well only together, in a batch that exceeds an ordinary append. */
+    private Form whole(final DefaultRecordBatch batch, final ByteBuffer data, final Survey survey)
+    {
+        final boolean isPossible = survey.isInOrder && !survey.lacksTimestamp &&
+            batch.countOrNull() <= StoredBatch.MAX_RECORDS &&
+            StoredBatch.HEADER_LENGTH + data.remaining() <= maxCommandLength - tagLength;
+        return Form.ofBatches(isPossible ? unchanged(batch, data, survey) : List.of());
     }
 
     private boolean fitsAsSingleRecords(final long count, final Survey survey)
@@ -230,15 +251,22 @@ final class BatchParser
     private List<List<byte[]>> asBatches(
         final DefaultRecordBatch batch, final ByteBuffer data, final BatchRecords records, final Survey survey)
     {
+        return survey.lacksTimestamp || StoredBatch.HEADER_LENGTH + data.remaining() >= survey.commandBytes ?
+            List.of() : asDenseBatches(batch, data, records, survey);
+    }
+
+    private List<List<byte[]>> asDenseBatches(
+        final DefaultRecordBatch batch, final ByteBuffer data, final BatchRecords records, final Survey survey)
+    {
+        return survey.isInOrder && !survey.lacksTimestamp &&
+            StoredBatch.fits(data.remaining(), batch.countOrNull(), maxCommandLength - tagLength) ?
+            unchanged(batch, data, survey) : rebuild(codecOf(batch), records);
+    }
+
+    private static List<List<byte[]>> unchanged(
+        final DefaultRecordBatch batch, final ByteBuffer data, final Survey survey)
+    {
         final int count = batch.countOrNull();
-        if (survey.lacksTimestamp || StoredBatch.HEADER_LENGTH + data.remaining() >= survey.commandBytes)
-        {
-            return List.of();
-        }
-        if (!survey.isInOrder || !StoredBatch.fits(data.remaining(), count, maxCommandLength - tagLength))
-        {
-            return rebuild(codecOf(batch), records);
-        }
         return List.of(StoredBatch.commands(StoredBatch.payload(
             codecOf(batch), data, count, batch.baseTimestamp(), survey.highestTimestampMs, true), count));
     }
@@ -254,8 +282,10 @@ final class BatchParser
         boolean hasNext = records.next();
         while (hasNext)
         {
-            final BatchBuilder part = new BatchBuilder(true);
-            while (hasNext && part.hasSpaceFor(records, maxCommandLength - tagLength))
+            final boolean hasTimestamps = records.timestampMs() >= 0;
+            final BatchBuilder part = new BatchBuilder(hasTimestamps);
+            while (hasNext && (records.timestampMs() >= 0) == hasTimestamps &&
+                part.hasSpaceFor(records, maxCommandLength - tagLength))
             {
                 part.add(records);
                 hasNext = records.next();

@@ -44,7 +44,7 @@ final class LongBatches
     /** Whether to reject a batch. The error means that none of it is stored, so a batch that has begun is finished. */
     static boolean isTooLong(final Batch batch, final long firstNumber, final long nextNumber, final long maxLength)
     {
-        return batch.isSplit() && firstNumber == nextNumber && lengthOf(batch.entries()) > maxLength;
+        return batch.isSplit() && firstNumber == nextNumber && packedLengthOf(batch.entries()) > maxLength;
     }
 
     /** The bytes that commands take in an entry. */
@@ -52,6 +52,13 @@ final class LongBatches
     {
         return groups.stream().flatMap(List::stream)
             .mapToLong(each -> BitUtil.align(HEADER_LENGTH + each.length, Long.BYTES)).sum();
+    }
+
+    /** As {@link #lengthOf}, if the leader packs the placeholders. Then their length in the request counts. */
+    static long packedLengthOf(final List<List<byte[]>> groups)
+    {
+        final long placeholders = groups.stream().flatMap(List::stream).filter(each -> each.length == 0).count();
+        return lengthOf(groups) - placeholders * (HEADER_LENGTH - Integer.BYTES);
     }
 
     /**

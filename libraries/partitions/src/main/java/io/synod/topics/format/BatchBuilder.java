@@ -39,7 +39,7 @@ public final class BatchBuilder
     /** Adds the current record of another batch. */
     public void add(final BatchRecords record)
     {
-        begin(record.timestampMs(), record.fieldsLength());
+        begin(hasTimestamps ? record.timestampMs() : 0, record.fieldsLength());
         record.copyFields(bytes, length);
         length += record.fieldsLength();
     }
