@@ -53,6 +53,7 @@
         <module>libraries/services</module>
         <module>jmh-bench</module>
         <module>tools</module>
+        <module>testing/commands</module>
         <module>gateways/connections</module>
         <module>gateways/etcd</module>
         <module>gateways/zookeeper</module>

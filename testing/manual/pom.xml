@@ -22,7 +22,7 @@
     <dependencies>
         <dependency>
             <groupId>io.synod</groupId>
-            <artifactId>synod-tools</artifactId>
+            <artifactId>synod-testing-commands</artifactId>
             <version>${project.version}</version>
             <scope>test</scope>
         </dependency>

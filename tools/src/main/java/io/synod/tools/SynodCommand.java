@@ -3,6 +3,7 @@ package io.synod.tools;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.ServiceLoader;
 
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -15,6 +16,7 @@ import io.synod.tools.backup.BackupCommand;
 import io.synod.tools.cli.CommandGroup;
 import io.synod.tools.cli.Mistakes;
 import io.synod.tools.cli.StandardOutput;
+import io.synod.tools.cli.ToolCommand;
 import io.synod.tools.cli.UniqueNames;
 import io.synod.tools.cluster.Hangup;
 import io.synod.tools.cluster.KeysCommand;
@@ -23,7 +25,6 @@ import io.synod.tools.data.AppendCommand;
 import io.synod.tools.data.CallCommand;
 import io.synod.tools.data.SubscriptionsCommand;
 import io.synod.tools.data.TailCommand;
-import io.synod.tools.demo.DemoCommand;
 import io.synod.tools.logs.LogCommand;
 import io.synod.tools.logs.PartitionCommand;
 import io.synod.tools.members.ActivateCommand;
@@ -154,11 +155,22 @@ public final class SynodCommand extends CommandGroup
         }
     }
 
+    /** Finds a command that needs the simulator, and so is in a jar that no server has. */
+    private static Object testingCommand(final String name, final String description)
+    {
+        return ServiceLoader.load(ToolCommand.class).stream()
+            .filter(provider -> name.equals(provider.type().getAnnotation(Command.class).name()))
+            .<Object>map(ServiceLoader.Provider::get).findFirst()
+            .orElseGet(() -> ExternalCommand.of(description, "this command is not in synod.jar: run synod " + name +
+                "%1$s with the synod script, or java -jar synod-testing.jar " + name + "%1$s"));
+    }
+
     private static Object subcommand(final String name)
     {
         return switch (name)
         {
-            case "demo" -> new DemoCommand();
+            case "demo" -> testingCommand(
+                name, "Runs a cluster on this machine and shows what happens when its leader is killed.");
             case "node" -> new NodeCommand();
             case "append" -> new AppendCommand();
             case "call" -> new CallCommand();
@@ -181,7 +193,8 @@ public final class SynodCommand extends CommandGroup
             case "activate" -> new ActivateCommand();
             case "skip" -> new SkipCommand();
             case "xa" -> new XaCommand();
-            case "simulate" -> new SimulateCommand();
+            case "simulate" -> testingCommand(
+                name, "Tests Synod itself: simulates clusters in virtual time and injects faults.");
             case "etcd" -> ExternalCommand.of(
                 "Serves etcd clients, from a member or as a client of the members.",
                 "the etcd gateway is not on the class path: run synod etcd%1$s with the synod script, or " +

@@ -93,8 +93,6 @@ final class UsersMistakesTest
         assertRefusal("--from=last must be the sequence of a command, or first", "tail", "--members", MEMBERS,
             "--from", "last");
         assertRefusal("is not a node's data directory: there is no", "status", "--dir", directory.toString());
-        assertRefusal("--members=4 must be 3 or 5", "demo", "--members", "4");
-        assertRefusal("--seconds=0 must be in [1, 86400]", "demo", "--seconds", "0");
     }
 
     @Test
@@ -109,8 +107,7 @@ final class UsersMistakesTest
     void everyCommandExplainsItsExitCodes()
     {
         for (final String command : new String[]{
-            "node", "demo", "append", "tail", "status", "doctor", "top", "backup", "restore",
-            "recover", "subscriptions", "simulate"})
+            "node", "append", "tail", "status", "doctor", "top", "backup", "restore", "recover", "subscriptions"})
         {
             final Run help = Processes.synod(command, "--help");
             assertEquals(0, help.exitCode());
@@ -121,7 +118,7 @@ final class UsersMistakesTest
     @Test
     void everyCommandTellsItsRelease()
     {
-        for (final String command : List.of("node", "status", "simulate", "journal", "journal dump", "member add"))
+        for (final String command : List.of("node", "status", "journal", "journal dump", "member add"))
         {
             final String[] args = (command + " --version").split(" ");
             assertTrue(Processes.synod(args).out().startsWith("synod " + Release.NAME + ", Java "), command);
@@ -147,7 +144,7 @@ final class UsersMistakesTest
         assertRefusal("--members", "status", "--member", MEMBERS);
         assertRefusal("Did you mean: synod status", "statsu");
         assertRefusal("'5s' must be a whole number, without a unit", "tail", "--limit", "5s");
-        assertRefusal("must be at most 2147483647", "demo", "--members", "9999999999");
+        assertRefusal("must be at most 2147483647", "topic", "create", "t", "--partitions", "9999999999");
         assertRefusal("time=5 seconds must be a duration", "status", "--timeout", "5 seconds");
         assertRefusal("time=0s must be above 0", "doctor", "--pause", "0s");
         assertRefusal("is too large", "append", "--timeout", "9999999999s");
@@ -158,6 +155,7 @@ final class UsersMistakesTest
             "run java -jar synod-etcd.jar node with the same options",
             "node", "--id", "0", "--members", MEMBERS, "--dir", "never-made", "--etcd", "nowhere");
         assertRefusal("run ./synod bench latency --seconds 5 there", "bench", "latency", "--seconds", "5");
+        assertRefusal("java -jar synod-testing.jar simulate --seed 5", "simulate", "--seed", "5");
     }
 
     @Test
@@ -165,7 +163,7 @@ final class UsersMistakesTest
     {
         assertRefusal("--dir", "status", "--dir", "~/data");
         assertRefusal("begins with ~", "append", "--members", MEMBERS, "--file", "~/lines");
-        assertRefusal("begins with ~", "demo", "--dir", "~/demo");
+        assertRefusal("begins with ~", "status", "--dir", "~/data");
         assertRefusal("has a variable", "journal", "verify", "${HOME}/data/journal");
     }
 
