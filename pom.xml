@@ -623,6 +623,7 @@
                                     <include>src/main/resources/**/*.xml</include>
                                     <include>mvnw</include>
                                     <include>synod</include>
+                                    <include>dist/launcher/synod</include>
                                     <include>.ci/run</include>
                                 </includes>
                                 <indent>

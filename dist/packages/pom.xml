@@ -15,7 +15,7 @@
     <description>An archive for every system, and a package for Debian and Ubuntu</description>
 
     <properties>
-        <!-- This pom excludes the libraries, so a release includes the SBOMs of the gateways instead. -->
+        <!-- This pom excludes the gateways' libraries, so a release includes the SBOMs of the modules instead. -->
         <cyclonedx.skip>true</cyclonedx.skip>
         <isRelease>false</isRelease>
         <skipTests>false</skipTests>
@@ -59,10 +59,35 @@
                 </exclusion>
             </exclusions>
         </dependency>
+        <dependency>
+            <!-- With its libraries, whose licences this module lists. The gateways list their own. -->
+            <groupId>io.synod</groupId>
+            <artifactId>synod-testing-commands</artifactId>
+            <version>${project.version}</version>
+        </dependency>
     </dependencies>
 
     <build>
         <plugins>
+            <plugin>
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>license-maven-plugin</artifactId>
+                <version>2.7.1</version>
+                <executions>
+                    <execution>
+                        <phase>prepare-package</phase>
+                        <goals>
+                            <goal>add-third-party</goal>
+                        </goals>
+                        <configuration>
+                            <acceptPomPackaging>true</acceptPomPackaging>
+                            <outputDirectory>${project.build.directory}</outputDirectory>
+                            <excludedGroups>io\.synod</excludedGroups>
+                            <excludedScopes>test</excludedScopes>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
             <plugin>
                 <artifactId>maven-antrun-plugin</artifactId>
                 <executions>
@@ -78,12 +103,14 @@
                                 <!-- Ant would keep it, because it is newer than the files. -->
                                 <delete file="${tree}.tar.gz"/>
                                 <copy todir="${tree}">
-                                    <fileset dir="../.." includes="synod,synod.cmd,LICENSE,*.md,docs/**"/>
+                                    <fileset dir="../.." includes="LICENSE,*.md,docs/**"/>
+                                    <fileset dir="../launcher"/>
                                     <fileset dir="src" includes="synod.*,synod-backup.*"/>
                                 </copy>
                                 <concat destfile="${tree}/THIRD-PARTY.txt" fixlastline="true" eol="lf">
                                     <header filtering="false">Third-party libraries, and their licences:&#10;</header>
                                     <fileset dir="../../gateways" includes="*/target/THIRD-PARTY.txt"/>
+                                    <fileset file="${project.build.directory}/THIRD-PARTY.txt"/>
                                     <filterchain>
                                         <linecontainsregexp regexp="^ +\("/>
                                         <sortfilter/>
@@ -92,10 +119,11 @@
                                         </tokenfilter>
                                     </filterchain>
                                 </concat>
-                                <!-- Each library once, and a launcher for the tools and for each gateway. -->
+                                <!-- Each library once, and a launcher for each of these modules. -->
                                 <copy todir="${tree}/lib">
                                     <fileset file="../../config/jvm.flags"/>
                                     <fileset dir="../../tools/target/lib"/>
+                                    <fileset dir="../../testing/commands/target/lib"/>
                                     <fileset dir="../../gateways/etcd/target/lib"/>
                                     <fileset dir="../../gateways/zookeeper/target/lib"/>
                                     <fileset dir="../../gateways/kafka/target/lib"/>
@@ -121,6 +149,13 @@
                                     <property name="launcher.main" value="io.synod.tools.SynodCommand"/>
                                     <property name="launcher.needs" location="../../gateways/kafka/target/lib"/>
                                 </ant>
+                                <ant antfile="../../config/launchers.xml" target="launcher">
+                                    <property name="launcher.jar" location="${tree}/lib/synod-testing.jar"/>
+                                    <property name="launcher.main" value="io.synod.tools.SynodCommand"/>
+                                    <property name="launcher.needs" location="../../testing/commands/target/lib"/>
+                                </ant>
+                                <copy file="../../testing/commands/target/bom.json"
+                                      tofile="${tree}/sbom/synod-testing-commands.json" if:true="${isRelease}"/>
                                 <copy todir="${tree}/sbom" if:true="${isRelease}">
                                     <fileset dir="../../gateways" includes="*/target/bom.json" excludes="connections/"/>
                                     <globmapper from="*/target/bom.json" to="synod-gateway-*.json" handledirsep="true"/>

@@ -19,6 +19,7 @@ public final class Installation
 {
     private static final String SMALL_JVM =
         "-Xmx256m -Xmn16m -XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=1";
+    private static final String LIBRARY = "synod-.*(SNAPSHOT|\\d)\\.jar";
 
     private final Path home;
     private final String version;
@@ -44,7 +45,8 @@ public final class Installation
     {
         final Path libraries = Files.createDirectories(home.resolve("lib/lib"));
         final Path clients = Files.createDirectories(home.resolve("clients"));
-        Files.copy(checkout.resolve("synod"), home.resolve("synod"), StandardCopyOption.COPY_ATTRIBUTES);
+        Files.copy(eitherOf(checkout, "dist/launcher/synod", "synod"), home.resolve("synod"),
+            StandardCopyOption.COPY_ATTRIBUTES);
         copy(checkout.resolve("tools/target"), "synod\\.jar", home.resolve("lib"));
         copy(checkout.resolve("config"), "jvm\\.flags", home.resolve("lib"));
         for (final String gateway : List.of("etcd", "zookeeper", "kafka"))
@@ -56,13 +58,16 @@ public final class Installation
         copy(checkout.resolve("tools/target/lib"), "(synod|aeron|agrona)-.*\\.jar", clients);
         for (final String integration : List.of("jdbc", "xa"))
         {
-            copy(checkout.resolve("integrations/" + integration + "/target"), "synod-.*(SNAPSHOT|\\d)\\.jar", clients);
+            copy(checkout.resolve("integrations/" + integration + "/target"), LIBRARY, clients);
         }
-        if (Files.isDirectory(checkout.resolve("services")))
-        {
-            copy(checkout.resolve("services/target"), "synod-.*(SNAPSHOT|\\d)\\.jar", clients);
-        }
+        copy(eitherOf(checkout, "libraries/services/target", "services/target"), LIBRARY, clients);
         return new Installation(home);
+    }
+
+    /** Finds a file where this checkout has it, or else where release 1.1.0 has it. */
+    private static Path eitherOf(final Path checkout, final String path, final String pathInLastRelease)
+    {
+        return checkout.resolve(Files.exists(checkout.resolve(path)) ? path : pathInLastRelease);
     }
 
     private static void copy(final Path from, final String names, final Path to) throws IOException
