@@ -2,7 +2,8 @@
 /**
  * The workloads that run on simulated nodes, and the checker for consumer groups.
  * <p>
- * May import: {@code io.synod.commands.bank}, the simulator's API, and that of the node, the store, messaging and topics.
+ * May import: {@code io.synod.commands.bank}, the simulator's API, and that of the node, the store,
+ * messaging and topics.
  */
 @Internal
 package io.synod.commands.nodes;
