@@ -73,10 +73,4 @@ final class AcrossGaps extends DelegatingSubscription
     {
         return !(commands instanceof DelegatingSubscription inner) || inner.isChecked();
     }
-
-    @Override
-    public boolean savePosition(final Duration timeout) throws InterruptedException
-    {
-        return commands.savePosition(timeout);
-    }
 }

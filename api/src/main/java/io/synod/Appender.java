@@ -85,10 +85,7 @@ public interface Appender extends AutoCloseable
      * @param subject is copied before the call returns.
      * @throws IllegalArgumentException if the subject is invalid.
      */
-    default long offer(final CharSequence subject, final DirectBuffer buffer, final int offset, final int length)
-    {
-        throw new UnsupportedOperationException(getClass().getName() + " does not support subjects");
-    }
+    long offer(CharSequence subject, DirectBuffer buffer, int offset, int length);
 
     /**
      * Offers a command with a subject and the condition of {@link Append#unlessSubjectAfter(long)}. If it loses, the
@@ -96,22 +93,14 @@ public interface Appender extends AutoCloseable
      *
      * @throws IllegalArgumentException if the subject is invalid, or the sequence is negative.
      */
-    default long offerUnlessSubjectAfter(
-        final long sequence, final CharSequence subject, final DirectBuffer buffer, final int offset, final int length)
-    {
-        throw new UnsupportedOperationException(getClass().getName() + " does not support conditions");
-    }
+    long offerUnlessSubjectAfter(long sequence, CharSequence subject, DirectBuffer buffer, int offset, int length);
 
     /**
      * Like {@link #offerUnlessSubjectAfter}, with the condition of {@link Append#unlessAnyAfter(long)}.
      *
      * @param subject null for a command without a subject.
      */
-    default long offerUnlessAnyAfter(
-        final long sequence, final CharSequence subject, final DirectBuffer buffer, final int offset, final int length)
-    {
-        throw new UnsupportedOperationException(getClass().getName() + " does not support conditions");
-    }
+    long offerUnlessAnyAfter(long sequence, CharSequence subject, DirectBuffer buffer, int offset, int length);
 
     /**
      * Does the appender's work: finds the leader, sends commands and receives responses.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod;
 
+import java.time.Duration;
 import java.util.Optional;
 
 import io.synod.annotation.Internal;
@@ -66,6 +67,12 @@ public abstract class DelegatingSubscription implements Subscription
     public boolean isServed()
     {
         return commands.isServed();
+    }
+
+    @Override
+    public boolean savePosition(final Duration timeout) throws InterruptedException
+    {
+        return commands.savePosition(timeout);
     }
 
     @Override

@@ -14,8 +14,7 @@ import io.synod.failure.Reason;
 
 /**
  * The base class for wrappers of a log. It forwards to another log, so a wrapper overrides only the methods that it
- * changes, and also supports the methods that later releases add. A wrapper that implements {@link OrderedLog} directly
- * compiles without most methods, but then rejects their calls or reports a wrong id and name.
+ * changes, and also supports the methods that later releases add.
  * <p>
  * The methods that this class does not declare, such as {@code listen}, {@code publisher} and all methods with a {@link
  * Codec}, call the wrapper's other methods. Each declared method goes straight to the other log.
@@ -84,12 +83,6 @@ public abstract class ForwardingLog implements OrderedLog
     public Appender newSubmitter()
     {
         return forward("newSubmitter()").newSubmitter();
-    }
-
-    @Override
-    public Subscription subscribe(final long fromSequence, final CommandHandler handler)
-    {
-        return forward("subscribe(long, CommandHandler)").subscribe(fromSequence, handler);
     }
 
     @Override

@@ -24,7 +24,7 @@ final class FromOldest extends DelegatingSubscription
             hasDelivered = true;
             handler.onCommand(sequence, timeNs, sessionId, buffer, offset, length);
         };
-        commands = log.subscribe(fromSequence, this.handler);
+        commands = log.subscribe(Start.sequence(fromSequence), this.handler);
     }
 
     @Override
@@ -69,7 +69,7 @@ final class FromOldest extends DelegatingSubscription
         {
             throw truncation;
         }
-        switchTo(log.subscribe(truncation.firstSequence(), handler));
+        switchTo(log.subscribe(Start.sequence(truncation.firstSequence()), handler));
         fromSequence = truncation.firstSequence();
         new ErrorReports(Level.ALL).onStartTruncated("a reader of the log '" + log.logName() + "'", truncation);
     }

@@ -49,7 +49,7 @@ public final class FromPosition extends DelegatingSubscription
         }
         isEndChecked = position.nextSequence() == 1;
         needsAnchor = !isEndChecked && position.timeNs() != LogPosition.UNKNOWN_TIME;
-        commands = log.subscribe(position.nextSequence() - (needsAnchor ? 1 : 0), this::onCommand);
+        commands = log.subscribe(Start.sequence(position.nextSequence() - (needsAnchor ? 1 : 0)), this::onCommand);
     }
 
     @Override
@@ -169,7 +169,7 @@ public final class FromPosition extends DelegatingSubscription
         {
             throw truncation;
         }
-        switchTo(log.subscribe(position.nextSequence(), this::onCommand));
+        switchTo(log.subscribe(Start.sequence(position.nextSequence()), this::onCommand));
         needsAnchor = false;
     }
 

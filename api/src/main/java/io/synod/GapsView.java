@@ -19,22 +19,9 @@ final class GapsView extends ForwardingLog
     }
 
     @Override
-    public Subscription subscribe(final long fromSequence, final CommandHandler handler)
-    {
-        return unnamed(log.subscribe(fromSequence, handler), handler);
-    }
-
-    @Override
     public Subscription subscribe(final Start start, final CommandHandler handler)
     {
         return unnamed(log.subscribe(start, handler), notBefore(start, handler));
-    }
-
-    @SuppressWarnings("deprecation") // Start.position leads here.
-    @Override
-    public Subscription subscribe(final LogPosition position, final CommandHandler handler)
-    {
-        return unnamed(log.subscribe(position, handler), handler);
     }
 
     @Override
@@ -51,7 +38,7 @@ final class GapsView extends ForwardingLog
 
     private Subscription unnamed(final Subscription first, final CommandHandler handler)
     {
-        return new AcrossGaps(first, onGap, next -> log.subscribe(next, handler));
+        return new AcrossGaps(first, onGap, next -> log.subscribe(Start.sequence(next), handler));
     }
 
     private Subscription named(final Subscription first, final String name, final CommandHandler handler)

@@ -54,10 +54,7 @@ public interface Listener extends AutoCloseable
      * @throws InterruptedException if this thread is interrupted.
      * @throws SynodException       as for {@link #awaitHandled}, or if the listener has failed, or the log is closed.
      */
-    default boolean awaitCaughtUp(final Duration timeout) throws InterruptedException
-    {
-        throw new UnsupportedOperationException(getClass().getName() + " does not know the end of its log");
-    }
+    boolean awaitCaughtUp(Duration timeout) throws InterruptedException;
 
     /**
      * Asks the leader how far this listener is behind, without blocking. The future waits while there is no leader,
@@ -66,10 +63,7 @@ public interface Listener extends AutoCloseable
      *
      * @return the number of commands that the listener has yet to pass, including those that its filter will drop.
      */
-    default CompletableFuture<Long> lag()
-    {
-        throw new UnsupportedOperationException(getClass().getName() + " does not know the end of its log");
-    }
+    CompletableFuture<Long> lag();
 
     /** Returns the sequence of the next command to handle. */
     long nextSequence();

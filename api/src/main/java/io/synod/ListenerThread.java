@@ -81,7 +81,7 @@ final class ListenerThread implements Listener, ListenerLoop.Task
         description = name == null ? "the listener" : "the listener '" + name + "'";
         loop = new ListenerLoop(name == null ? "synod-listener" : "synod-listener-" + name, List.of(this));
         subscription =
-            name == null ? start.subscribeTo(log, this::onCommand) : log.subscribe(name, start, this::onCommand);
+            name == null ? log.subscribe(start, this::onCommand) : log.subscribe(name, start, this::onCommand);
         reports.watch(subscription);
         subscription.returnOnSkip();
         nextSequence = subscription.nextSequence();

@@ -82,7 +82,7 @@ record LogPublisher<T>(OrderedLog log, Start start, Codec<T> codec) implements F
             try
             {
                 // Subscribe first, so that Start.now() includes any commands that onSubscribe appends.
-                commands = start.subscribeTo(log, this::onCommand);
+                commands = log.subscribe(start, this::onCommand);
             }
             catch (final Throwable ex)
             {

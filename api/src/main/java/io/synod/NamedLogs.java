@@ -97,26 +97,18 @@ public interface NamedLogs
      *     client changes them first. It must not change the state machine. If the log has a state machine, it must not
      *     change the properties either.
      * @return a future with the changed log. It fails with {@link io.synod.failure.Reason#NO_SUCH_LOG} if there is no
-     *         such log, with {@link IllegalArgumentException} for a change that is not allowed, and with
-     *         {@link io.synod.failure.Reason#UNSUPPORTED} until all members run release 0.2.0 or later.
+     *         such log, and with {@link IllegalArgumentException} for a change that is not allowed.
      */
-    default CompletableFuture<LogInfo> alter(final String name, final UnaryOperator<LogOptions> change)
-    {
-        return CompletableFuture.failedFuture(new UnsupportedOperationException("these logs cannot be altered"));
-    }
+    CompletableFuture<LogInfo> alter(String name, UnaryOperator<LogOptions> change);
 
     /**
      * Asks the running members for the state of their replicas of a log, to prepare a {@linkplain #recover recovery}.
-     * The log is not changed. This needs the right {@code administer}, and release 0.2.0 or later on all members.
+     * The log is not changed. This needs the right {@code administer}.
      *
      * @param name the log's name.
      * @return a future that fails with {@link io.synod.failure.Reason#NO_SUCH_LOG} if there is no such log.
      */
-    default CompletableFuture<LogSurvivors> findSurvivors(final String name)
-    {
-        return CompletableFuture.failedFuture(
-            new SynodException(Reason.UNSUPPORTED, getClass().getName() + " does not recover logs"));
-    }
+    CompletableFuture<LogSurvivors> findSurvivors(String name);
 
     /**
      * Recovers a log that has lost its majority, using the data of one surviving replica. <b>Acknowledged commands that
@@ -131,11 +123,7 @@ public interface NamedLogs
      *     It fails with {@link io.synod.failure.Reason#MISUSE} if the log has a majority or the member has no readable
      *     replica, and with {@link io.synod.failure.Reason#UNSUPPORTED} if the log sends messages to other logs.
      */
-    default CompletableFuture<LogInfo> recover(final String name, final int survivor)
-    {
-        return CompletableFuture.failedFuture(
-            new SynodException(Reason.UNSUPPORTED, getClass().getName() + " does not recover logs"));
-    }
+    CompletableFuture<LogInfo> recover(String name, int survivor);
 
     /**
      * Drops a log and deletes its data on every node. A node that is down deletes its replica when it returns. The name
@@ -184,11 +172,7 @@ public interface NamedLogs
      * @return a future with an unmodifiable list. In a simulation it fails with
      *         {@link io.synod.failure.Reason#UNSUPPORTED}.
      */
-    default CompletableFuture<List<LogDescription>> describeAll(final String prefix)
-    {
-        return CompletableFuture.failedFuture(
-            new SynodException(Reason.UNSUPPORTED, "only the logs of a real cluster can be described"));
-    }
+    CompletableFuture<List<LogDescription>> describeAll(String prefix);
 
     /** Checks whether all members are known to run release 0.2.0 or later, including members without replicas. */
     @Internal

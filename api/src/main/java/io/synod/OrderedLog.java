@@ -54,35 +54,7 @@ public interface OrderedLog extends AutoCloseable
      *
      * @return an appender that is not connected yet; {@link Appender#poll} connects it.
      */
-    default Appender newSubmitter()
-    {
-        throw new UnsupportedOperationException(getClass().getName() + " does not support state machine results");
-    }
-
-    /**
-     * Reads the log from a given sequence: first the existing commands and then new ones, without gaps or duplicates.
-     * If the next command has been truncated, {@link Subscription#poll} throws a {@link LogTruncatedException} with the
-     * first available sequence.
-     * <p>
-     * Implementations provide this method, and the other ways to read are built on it. Applications use {@link
-     * Start#sequence(long)}.
-     *
-     * @param fromSequence the sequence of the first command to read, at least 1. That command need not exist yet.
-     * @param handler      receives the commands.
-     * @return a subscription that delivers commands when it is polled.
-     */
-    Subscription subscribe(long fromSequence, CommandHandler handler);
-
-    /**
-     * Reads the log from where the named subscription last stopped. A new name starts at the first command.
-     *
-     * @deprecated use {@link #subscribe(String, Start, CommandHandler)} with {@link Start#beginning}.
-     */
-    @Deprecated(since = "0.3.0")
-    default Subscription subscribe(final String name, final CommandHandler handler)
-    {
-        return subscribe(name, 1, handler);
-    }
+    Appender newSubmitter();
 
     /**
      * Like {@link #subscribe(String, Start, CommandHandler)}, but skips the commands before a sequence even if the
@@ -94,71 +66,36 @@ public interface OrderedLog extends AutoCloseable
      * @param handler      receives the commands.
      * @return a subscription that delivers commands when it is polled.
      */
-    default Subscription subscribe(final String name, final long fromSequence, final CommandHandler handler)
-    {
-        throw new UnsupportedOperationException("this log does not support named subscriptions");
-    }
+    Subscription subscribe(String name, long fromSequence, CommandHandler handler);
 
     /**
      * Reads the log from a start position on the caller's thread, without gaps or duplicates. To decode the commands,
-     * pass {@link Codec#handler(Consumer)}.
+     * pass {@link Codec#handler(Consumer)}. If the next command has been truncated, {@link Subscription#poll} throws a
+     * {@link LogTruncatedException} with the first available sequence.
      * <p>
      * For {@link Start#now} and {@link Start#time}, this method blocks while it looks up the position, for at most 30
-     * seconds. The lookup requires members of release 0.1.0 or later, and {@link Start#now} requires a leader.
+     * seconds. {@link Start#now} requires a leader.
      *
      * @param start   where to start.
      * @param handler receives the commands.
      * @return a subscription that delivers commands when it is polled.
-     * @throws SynodException if the lookup times out, the members are too old for it, or this thread is interrupted.
+     * @throws SynodException if the lookup times out, or this thread is interrupted.
      */
-    default Subscription subscribe(final Start start, final CommandHandler handler)
-    {
-        Objects.requireNonNull(handler, "handler");
-        return switch (start.kind())
-        {
-            case OLDEST -> new FromOldest(this, handler);
-            case SEQUENCE ->
-                start.position().isPresent() ? start.subscribeTo(this, handler) : subscribe(start.sequence(), handler);
-            case NOW, TIME -> throw new UnsupportedOperationException(
-                getClass().getName() + " does not support " + start);
-        };
-    }
-
-    /**
-     * Resumes reading at a position that the application has stored.
-     *
-     * @deprecated use {@link #subscribe(Start, CommandHandler)} with {@link Start#position(LogPosition)}.
-     */
-    @Deprecated(since = "0.3.0")
-    default Subscription subscribe(final LogPosition position, final CommandHandler handler)
-    {
-        return new FromPosition(this, position, handler);
-    }
+    Subscription subscribe(Start start, CommandHandler handler);
 
     /** Returns the log's id, for a {@link LogPosition}: 0 for the main log, and otherwise {@link LogInfo#id}. */
-    default int logId()
-    {
-        return 0;
-    }
+    int logId();
 
     /** Returns the name of a named log, or {@code @default} for the main log. */
-    default String logName()
-    {
-        return "@default";
-    }
+    String logName();
 
     /**
-     * Asks the leader for the end of the log, without blocking. It needs the right {@code read}, and members of release
-     * 0.1.0 or later. Timeouts and callbacks are as for {@link #append}, except that the caller can cancel the request
-     * by completing the future.
+     * Asks the leader for the end of the log, without blocking. It needs the right {@code read}. Timeouts and
+     * callbacks are as for {@link #append}, except that the caller can cancel the request by completing the future.
      *
      * @return the sequence of the next command. Every command acknowledged before the call has a lower sequence.
      */
-    default CompletableFuture<Long> endSequence()
-    {
-        return CompletableFuture.failedFuture(
-            new SynodException(Reason.UNSUPPORTED, getClass().getName() + " does not report its end"));
-    }
+    CompletableFuture<Long> endSequence();
 
     /**
      * Reads the log from where the named subscription last stopped, on any member or client. The cluster stores the
@@ -177,54 +114,18 @@ public interface OrderedLog extends AutoCloseable
      * {@link Start#beginning} and {@link Start#oldest} are saved in the background, and on close if a leader responds
      * within a second. For any other start, this method blocks while it looks up the name at the leader and saves its
      * first position, for at most 30 seconds. The name keeps that start even if the reader is closed before its first
-     * command. This includes a future sequence or time, once all members run release 1.1.0 or later. Until a future
-     * time has come, the subscription is not {@linkplain Subscription#isServed served}.
+     * command. This includes a future sequence or time. Until a future time has come, the subscription is not
+     * {@linkplain Subscription#isServed served}.
      *
      * @param name    1 to 64 printable ASCII characters, without spaces.
      * @param start   where to start if the name is new.
      * @param handler receives the commands.
      * @return a subscription that delivers commands when it is polled. Its first polls look up the position, which
      *         requires a leader.
-     * @throws SynodException if the lookup times out, the leader is too old for it, or this thread is interrupted.
+     * @throws SynodException if the lookup times out, or this thread is interrupted.
      * @throws IllegalArgumentException if the start is a {@linkplain Start#position(LogPosition) stored position}.
      */
-    default Subscription subscribe(final String name, final Start start, final CommandHandler handler)
-    {
-        Objects.requireNonNull(handler, "handler");
-        if (!start.equals(Start.beginning()) && !start.equals(Start.oldest()))
-        {
-            throw new UnsupportedOperationException(getClass().getName() + " does not support a name with " + start);
-        }
-        return subscribe(name, handler);
-    }
-
-    /**
-     * Like {@link #subscribe(Start, CommandHandler)}, but decodes the commands. If a command cannot be decoded,
-     * {@link Subscription#poll} throws {@link DecodingException}, and the subscription stays at that command. To
-     * continue after such commands, subscribe with {@link Codec#handler(Consumer, Consumer)} instead.
-     *
-     * @param <T> the type of the values.
-     * @deprecated use {@link #subscribe(Start, CommandHandler)} with {@link Codec#handler(Consumer)}.
-     */
-    @Deprecated(since = "0.3.0")
-    default <T> Subscription subscribe(final Start start, final Codec<T> codec, final Consumer<Message<T>> onMessage)
-    {
-        return start.subscribeTo(this, codec.handler(onMessage));
-    }
-
-    /**
-     * Like {@link #subscribe(String, Start, CommandHandler)}, but decodes the commands as
-     * {@link #subscribe(Start, Codec, Consumer)} does.
-     *
-     * @param <T> the type of the values.
-     * @deprecated use {@link #subscribe(String, Start, CommandHandler)} with {@link Codec#handler(Consumer)}.
-     */
-    @Deprecated(since = "0.3.0")
-    default <T> Subscription subscribe(
-        final String name, final Start start, final Codec<T> codec, final Consumer<Message<T>> onMessage)
-    {
-        return subscribe(name, start, codec.handler(onMessage));
-    }
+    Subscription subscribe(String name, Start start, CommandHandler handler);
 
     /**
      * Calls a handler for each command, on a dedicated thread. This is the recommended way to read the log:
@@ -376,53 +277,40 @@ public interface OrderedLog extends AutoCloseable
     /**
      * Appends several commands atomically: the log gets all of them, in one entry and with consecutive sequences, or
      * none. Subscribers and state machines still receive them one by one. Ordering, timeouts and callbacks are as for
-     * {@link #append}. The leader must run release 0.2.0 or later.
+     * {@link #append}.
      *
      * @param commands 1 to {@link #MAX_ATOMIC_COMMANDS} commands, which are copied. Their lengths, plus
      *                 {@link #ATOMIC_COMMAND_OVERHEAD} for each, must not exceed {@code limits.maxCommandLength}.
-     * @return the first command's sequence. The future fails as for {@link #append}, or with
-     *         {@link Reason#UNSUPPORTED}.
+     * @return the first command's sequence. The future fails as for {@link #append}.
      * @throws InterruptedException if this thread is interrupted while it waits for capacity.
      */
-    default CompletableFuture<Long> appendAll(final List<byte[]> commands) throws InterruptedException
-    {
-        throw new UnsupportedOperationException(getClass().getName() + " does not support atomic appends");
-    }
+    CompletableFuture<Long> appendAll(List<byte[]> commands) throws InterruptedException;
 
     /**
      * Like {@link #appendAll}, but never blocks. If too many commands are in flight, nothing is sent and the future
      * fails with {@link java.util.concurrent.RejectedExecutionException}.
      */
-    default CompletableFuture<Long> appendAllAsync(final List<byte[]> commands)
-    {
-        throw new UnsupportedOperationException(getClass().getName() + " does not support atomic appends");
-    }
+    CompletableFuture<Long> appendAllAsync(List<byte[]> commands);
 
     /**
      * Appends a command that has a subject or a condition, or an atomic group of them. The leader decides a condition
      * against all earlier commands, once, even across failovers. Ordering, timeouts and callbacks are as for
-     * {@link #append}. All members must run release 1.1.0 or later.
+     * {@link #append}.
      *
      * @return the first command's sequence. The future fails with {@link ConflictException} if another command has
      *         violated a condition. It fails with a {@link SynodException} if the condition's sequence is too old
      *         ({@link Reason#CONDITION_TOO_OLD}) or beyond the end of the log ({@link Reason#INVALID_POSITION}), or if
-     *         a member is too old ({@link Reason#UNSUPPORTED}). Nothing is appended in these cases. Other failures are
-     *         as for {@link #append}.
+     *         it is a {@link LogPosition} and a member runs release 1.1.0 ({@link Reason#UNSUPPORTED}). Nothing is
+     *         appended in these cases. Other failures are as for {@link #append}.
      * @throws InterruptedException if this thread is interrupted while it waits for capacity.
      */
-    default CompletableFuture<Long> publish(final Append append) throws InterruptedException
-    {
-        throw new UnsupportedOperationException(getClass().getName() + " does not support subjects and conditions");
-    }
+    CompletableFuture<Long> publish(Append append) throws InterruptedException;
 
     /**
      * Like {@link #publish}, but never blocks. If too many commands are in flight, nothing is sent and the future fails
      * with {@link java.util.concurrent.RejectedExecutionException}.
      */
-    default CompletableFuture<Long> publishAsync(final Append append)
-    {
-        throw new UnsupportedOperationException(getClass().getName() + " does not support subjects and conditions");
-    }
+    CompletableFuture<Long> publishAsync(Append append);
 
     /**
      * Returns a view whose listeners, subscriptions and publishers get only the commands with certain subjects. Members
@@ -435,10 +323,7 @@ public interface OrderedLog extends AutoCloseable
      * @throws IllegalArgumentException if a pattern is invalid.
      * @throws IllegalStateException    if this log is a filtered view already.
      */
-    default OrderedLog filter(final String... patterns)
-    {
-        throw new UnsupportedOperationException(getClass().getName() + " does not support filters");
-    }
+    OrderedLog filter(String... patterns);
 
     /**
      * Returns a view whose readers continue at the oldest retained command if retention has overtaken them, instead of
@@ -459,10 +344,7 @@ public interface OrderedLog extends AutoCloseable
      *
      * @param sessionId the command's {@link Message#sessionId}.
      */
-    default boolean isOwn(final long sessionId)
-    {
-        throw new UnsupportedOperationException(getClass().getName() + " does not know its sessions");
-    }
+    boolean isOwn(long sessionId);
 
     /** Like {@link #openProducer(String, ProducerOptions)}, with the default options. */
     default CompletableFuture<LogProducer> openProducer(final String name)
@@ -473,20 +355,15 @@ public interface OrderedLog extends AutoCloseable
     /**
      * Opens a named producer, and fences the previous producer with that name. The log drops duplicates of a producer's
      * commands, even if they are resent after the application has crashed. In a cluster with credentials, a name
-     * belongs to the client that first used it. All members must run release 0.2.0 or later. This method does not
-     * block. Timeouts and callbacks are as for {@link #append}, except that the caller can cancel the request by
-     * completing the future.
+     * belongs to the client that first used it. This method does not block. Timeouts and callbacks are as for
+     * {@link #append}, except that the caller can cancel the request by completing the future.
      *
      * @param name 1 to {@link LogProducer#MAX_NAME_LENGTH} printable ASCII characters, without spaces.
      * @return a producer that the caller must close. The future fails with a {@link SynodException}:
      *         {@link Reason#PRODUCER_FENCED} for a stale epoch, {@link Reason#NOT_PERMITTED} for another client's name,
-     *         {@link Reason#LIMIT_REACHED} if the log has 10,000 producers, and {@link Reason#UNSUPPORTED} while a
-     *         member is too old.
+     *         and {@link Reason#LIMIT_REACHED} if the log has 10,000 producers.
      */
-    default CompletableFuture<LogProducer> openProducer(final String name, final ProducerOptions options)
-    {
-        throw new UnsupportedOperationException(getClass().getName() + " does not support producers");
-    }
+    CompletableFuture<LogProducer> openProducer(String name, ProducerOptions options);
 
     /**
      * Appends a command like {@link #append}, and returns the state machine's result. All members must run the state
@@ -499,10 +376,7 @@ public interface OrderedLog extends AutoCloseable
      *     were in flight during a leader change.
      * @throws InterruptedException if this thread is interrupted while it waits for capacity.
      */
-    default CompletableFuture<byte[]> submit(final byte[] command) throws InterruptedException
-    {
-        throw new UnsupportedOperationException(getClass().getName() + " does not support state machine results");
-    }
+    CompletableFuture<byte[]> submit(byte[] command) throws InterruptedException;
 
     /**
      * Like {@link #submit(byte[])}, but transforms the result before the future completes. This is faster than
@@ -546,11 +420,7 @@ public interface OrderedLog extends AutoCloseable
      *         it threw an exception, and with {@link IllegalArgumentException} if the query is too long.
      * @throws InterruptedException if this thread is interrupted while it waits for capacity.
      */
-    default CompletableFuture<byte[]> query(final byte[] query, final Consistency consistency)
-        throws InterruptedException
-    {
-        throw new UnsupportedOperationException(getClass().getName() + " does not support queries");
-    }
+    CompletableFuture<byte[]> query(byte[] query, Consistency consistency) throws InterruptedException;
 
     /**
      * Like {@link #query(byte[], Consistency)}, but transforms the result before the future completes.
@@ -575,38 +445,26 @@ public interface OrderedLog extends AutoCloseable
      * Like {@link #append}, but never blocks. If too many commands are in flight, nothing is sent and the future fails
      * with {@link java.util.concurrent.RejectedExecutionException}.
      */
-    default CompletableFuture<Long> appendAsync(final byte[] command)
-    {
-        throw new UnsupportedOperationException(getClass().getName() + " does not support non-blocking requests");
-    }
+    CompletableFuture<Long> appendAsync(byte[] command);
 
     /**
      * Like {@link #submit(byte[])}, but never blocks. If too many commands are in flight, nothing is sent and the
      * future fails with {@link java.util.concurrent.RejectedExecutionException}.
      */
-    default CompletableFuture<byte[]> submitAsync(final byte[] command)
-    {
-        throw new UnsupportedOperationException(getClass().getName() + " does not support non-blocking requests");
-    }
+    CompletableFuture<byte[]> submitAsync(byte[] command);
 
     /**
      * Like {@link #query(byte[], Consistency)}, but never blocks. If too many requests are in flight, the future fails
      * with {@link java.util.concurrent.RejectedExecutionException}.
      */
-    default CompletableFuture<byte[]> queryAsync(final byte[] query, final Consistency consistency)
-    {
-        throw new UnsupportedOperationException(getClass().getName() + " does not support non-blocking requests");
-    }
+    CompletableFuture<byte[]> queryAsync(byte[] query, Consistency consistency);
 
     /**
      * Opens a querier, which runs queries without futures for the lowest latency.
      *
      * @return a querier that is not connected yet; {@link Querier#poll} connects it.
      */
-    default Querier newQuerier()
-    {
-        throw new UnsupportedOperationException(getClass().getName() + " does not support queries");
-    }
+    Querier newQuerier();
 
     /**
      * Waits until a leader accepts commands. {@link #append} waits automatically; use this method to report readiness.
@@ -642,17 +500,6 @@ public interface OrderedLog extends AutoCloseable
             }
             return true;
         }
-    }
-
-    /**
-     * Waits until a leader accepts commands.
-     *
-     * @deprecated use {@link #awaitLeader(Duration)}.
-     */
-    @Deprecated
-    default boolean awaitLeader(final long timeout, final TimeUnit unit) throws InterruptedException
-    {
-        return awaitLeader(Duration.ofNanos(unit.toNanos(timeout)));
     }
 
     /**

@@ -4,6 +4,9 @@ package io.synod;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongFunction;
+
+import io.synod.annotation.Internal;
 
 /**
  * The position in the log where a subscription starts. A named subscription uses it only if the cluster has no saved
@@ -97,7 +100,6 @@ public final class Start
      */
     public static Start position(final LogPosition position)
     {
-        // Kind has no constant for this start, because a new one would break switch expressions in applications.
         return new Start(Kind.SEQUENCE, Objects.requireNonNull(position, "position").nextSequence(), null, position);
     }
 
@@ -148,13 +150,25 @@ public final class Start
     }
 
     /**
-     * Subscribes to a log at this start. The position is checked even if the log is an application's implementation
-     * that looks only at {@link #kind} and {@link #sequence()}.
+     * Implements {@link OrderedLog#subscribe(Start, CommandHandler)} for the starts that need no lookup.
+     *
+     * @param atSequence opens the log's subscription at a sequence, with the same handler.
+     * @throws UnsupportedOperationException for {@link #now} and {@link #time(Instant)}.
+     * @hidden
      */
-    @SuppressWarnings("deprecation")
-    Subscription subscribeTo(final OrderedLog log, final CommandHandler handler)
+    @SuppressWarnings("InvalidBlockTag")
+    @Internal
+    public Subscription subscribeTo(
+        final OrderedLog log, final CommandHandler handler, final LongFunction<Subscription> atSequence)
     {
-        return position == null ? log.subscribe(this, handler) : log.subscribe(position, handler);
+        Objects.requireNonNull(handler, "handler");
+        return switch (kind)
+        {
+            case OLDEST -> new FromOldest(log, handler);
+            case SEQUENCE -> position == null ? atSequence.apply(sequence) : new FromPosition(log, position, handler);
+            case NOW, TIME -> throw new UnsupportedOperationException(
+                log.getClass().getName() + " does not support " + this);
+        };
     }
 
     @Override

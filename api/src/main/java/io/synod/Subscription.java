@@ -167,22 +167,7 @@ public interface Subscription extends AutoCloseable
      * @throws UnsupportedOperationException if the subscription has no name.
      * @throws IllegalStateException if the name belongs to another client.
      */
-    default boolean savePosition(final Duration timeout) throws InterruptedException
-    {
-        throw new UnsupportedOperationException(
-            "this subscription has no name, so its position is not saved: use subscribe(name, start, handler)");
-    }
-
-    /**
-     * Saves the position of a named subscription now.
-     *
-     * @deprecated use {@link #savePosition(Duration)}.
-     */
-    @Deprecated
-    default boolean savePosition(final long timeout, final TimeUnit unit) throws InterruptedException
-    {
-        return savePosition(Duration.ofNanos(unit.toNanos(timeout)));
-    }
+    boolean savePosition(Duration timeout) throws InterruptedException;
 
     /** Returns the sequence of the next command to be delivered, which is at least 1. */
     long nextSequence();

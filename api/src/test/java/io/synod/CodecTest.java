@@ -24,7 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 final class CodecTest
 {
     /** A log that only takes commands. */
-    private static final class Sink implements OrderedLog
+    private static final class Sink extends PartialLog
     {
         private final List<byte[]> commands = new ArrayList<>();
 
@@ -33,18 +33,6 @@ final class CodecTest
         {
             commands.add(command);
             return CompletableFuture.completedFuture((long)commands.size());
-        }
-
-        @Override
-        public Appender newAppender()
-        {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public Subscription subscribe(final long fromSequence, final CommandHandler handler)
-        {
-            throw new UnsupportedOperationException();
         }
 
         @Override

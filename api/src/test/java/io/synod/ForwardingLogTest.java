@@ -30,7 +30,6 @@ final class ForwardingLogTest
     private static final Set<String> DERIVED = Set.of(
         "allowGaps(Consumer)",
         "append(Object, Codec)",
-        "awaitLeader(long, TimeUnit)",
         "listen(Start, Codec, Consumer)",
         "listen(Start, Codec, ErrorPolicy, Consumer)",
         "listen(Start, CommandHandler)",
@@ -38,11 +37,7 @@ final class ForwardingLogTest
         "listen(String, Start, Codec, ErrorPolicy, Consumer)",
         "listen(String, Start, CommandHandler)",
         "openProducer(String)",
-        "publisher(Start, Codec)",
-        "subscribe(LogPosition, CommandHandler)",
-        "subscribe(Start, Codec, Consumer)",
-        "subscribe(String, CommandHandler)",
-        "subscribe(String, Start, Codec, Consumer)");
+        "publisher(Start, Codec)");
 
     private static final Map<Class<?>, Object> VALUES = Map.of(
         int.class, 7, long.class, 17L, boolean.class, true, String.class, "name", byte[].class, new byte[1],
@@ -140,9 +135,9 @@ final class ForwardingLogTest
             }
 
             @Override
-            public Subscription subscribe(final long fromSequence, final CommandHandler handler)
+            public Subscription subscribe(final Start start, final CommandHandler handler)
             {
-                return super.subscribe(fromSequence, handler);
+                return super.subscribe(start, handler);
             }
         }));
         assertEquals(Set.of(), refusedBy(new Encrypting(log)

@@ -7,12 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 import io.synod.failure.Reason;
+import io.synod.spi.UnnamedSubscription;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -141,29 +141,14 @@ final class LogPositionTest
         assertEquals(List.of(new LogPosition(ID, 3, 20), new LogPosition(ID, 4, 30)), positions);
     }
 
-    /** The log's own {@code subscribe} for a start knows nothing of positions, as in an application of 0.2.0. */
     @Test
     void anInvalidPositionStopsAListenerUnderEveryPolicyAndNothingCountsAsHandled()
     {
         log.times.addAll(List.of(10L, 500L, 600L));
-        final OrderedLog older = new ForwardingLog(log)
-        {
-            @Override
-            protected boolean allowsBypass()
-            {
-                return true;
-            }
-
-            @Override
-            public Subscription subscribe(final Start start, final CommandHandler handler)
-            {
-                return subscribe(start.sequence(), handler);
-            }
-        };
         for (final LogPosition position :
             List.of(LogPosition.after(ID - 1, 2, 500), LogPosition.after(ID, 2, 20), LogPosition.after(ID, 7, 20)))
         {
-            try (Listener listener = older.listen(
+            try (Listener listener = log.listen(
                 Start.position(position), Codec.bytes(), ErrorPolicy.skip(), message -> seen.add(message.sequence())))
             {
                 final Throwable cause =
@@ -173,21 +158,6 @@ final class LogPositionTest
             }
         }
         assertEquals(List.of(), seen);
-    }
-
-    @Test
-    @SuppressWarnings("deprecation")
-    void theDeprecatedOverloadsStillReadAndCheck()
-    {
-        log.times.addAll(List.of(10L, 20L));
-        final Consumer<Message<byte[]>> onMessage = message -> seen.add(message.sequence());
-
-        log.subscribe(LogPosition.after(ID, 1, 10), Codec.bytes().handler(onMessage)).poll(9);
-        log.subscribe(Start.beginning(), Codec.bytes(), onMessage).poll(1);
-        final Subscription lost = log.subscribe(Start.position(LogPosition.after(ID, 1, 9)), Codec.bytes(), onMessage);
-
-        assertThrows(PositionException.class, () -> lost.poll(9));
-        assertEquals(List.of(2L, 1L), seen);
     }
 
     @Test
@@ -218,7 +188,7 @@ final class LogPositionTest
         }
     }
 
-    private static final class TimesLog implements OrderedLog
+    private static final class TimesLog extends PartialLog
     {
         private final List<Long> times = new ArrayList<>();
         private long firstSequence = 1;
@@ -237,9 +207,20 @@ final class LogPositionTest
         }
 
         @Override
-        public Subscription subscribe(final long fromSequence, final CommandHandler handler)
+        public Subscription subscribe(final Start start, final CommandHandler handler)
         {
-            return new Subscription()
+            return start.subscribeTo(this, handler, sequence -> subscribe(sequence, handler));
+        }
+
+        @Override
+        public String logName()
+        {
+            return "times";
+        }
+
+        private Subscription subscribe(final long fromSequence, final CommandHandler handler)
+        {
+            return new UnnamedSubscription()
             {
                 private long next = fromSequence;
 
@@ -270,18 +251,6 @@ final class LogPositionTest
                     // It holds nothing.
                 }
             };
-        }
-
-        @Override
-        public Appender newAppender()
-        {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public CompletableFuture<Long> append(final byte[] command)
-        {
-            throw new UnsupportedOperationException();
         }
 
         @Override

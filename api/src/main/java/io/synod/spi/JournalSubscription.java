@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.spi;
 
-import io.synod.Subscription;
-
 /** A subscription to a journal in this process. It closes when its member does. */
-public interface JournalSubscription extends Subscription
+public interface JournalSubscription extends UnnamedSubscription
 {
     /** Whether the last poll has stopped at a damaged entry. */
     boolean isDamaged();

@@ -53,16 +53,22 @@ public final class PositionChecks
     }
 
     /** A filtered view opens the subscription itself, to get the command before the position whatever its subject. */
-    @SuppressWarnings("deprecation")
     private static FromPosition open(final OrderedLog log, final LogPosition position)
     {
-        final Subscription own = log.subscribe(position, IGNORE);
+        final Subscription own = log.subscribe(Start.position(position), IGNORE);
         if (own instanceof FromPosition checked)
         {
             return checked;
         }
         own.close();
         return new FromPosition(log, position, IGNORE);
+    }
+
+    /** Subscribes at a position, and checks it against the commands that this view of a log delivers. */
+    public static Subscription subscribe(
+        final OrderedLog view, final LogPosition position, final CommandHandler handler)
+    {
+        return new FromPosition(view, position, handler);
     }
 
     /** The failure of a position, for a reader that has found a command with this time before it by other means. */

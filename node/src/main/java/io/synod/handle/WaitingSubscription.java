@@ -4,12 +4,12 @@ package io.synod.handle;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.spi.UnnamedSubscription;
 
 /** A subscription whose blocking poll sleeps until it is woken. It releases its {@link UseLock} while it sleeps. */
-public abstract class WaitingSubscription extends ExclusiveHandle implements Subscription
+public abstract class WaitingSubscription extends ExclusiveHandle implements UnnamedSubscription
 {
     private boolean returnsOnSkip;
 

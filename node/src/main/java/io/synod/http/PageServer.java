@@ -52,17 +52,6 @@ public final class PageServer implements AutoCloseable
     }
 
     /**
-     * Does nothing.
-     *
-     * @deprecated Every server limits slow clients, without system properties.
-     */
-    @Deprecated
-    public static void limitSlowClients()
-    {
-        // Kept for compatibility with the released API.
-    }
-
-    /**
      * Starts listening, on threads of the given name. {@code pages} handles each GET and HEAD request, and must have
      * written the whole response when it returns.
      *

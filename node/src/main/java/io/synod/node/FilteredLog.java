@@ -2,16 +2,15 @@
 package io.synod.node;
 
 import java.time.Duration;
-import java.util.Objects;
 
 import io.synod.CommandHandler;
-import io.synod.FromPosition;
-import io.synod.LogPosition;
 import io.synod.OrderedLog;
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.client.futures.LogFutures;
 import io.synod.client.logs.LogAccess;
+import io.synod.client.logs.Starts;
 import io.synod.failure.Reason;
 import io.synod.support.SubjectFilter;
 
@@ -33,23 +32,22 @@ final class FilteredLog extends FutureLog
     }
 
     @Override
-    public Subscription subscribe(final long fromSequence, final CommandHandler handler)
-    {
-        return log.subscribe(fromSequence, filter, Objects.requireNonNull(handler, "handler must not be null"));
-    }
-
-    @Override
     public Subscription subscribe(final String name, final long fromSequence, final CommandHandler handler)
     {
         return access().subscribe(this, name, fromSequence, filter, handler);
     }
 
-    /** The check of the position needs the command before it, whatever its subject. */
-    @SuppressWarnings("deprecation") // Start.position leads here.
     @Override
-    public Subscription subscribe(final LogPosition position, final CommandHandler handler)
+    public Subscription subscribe(final Start start, final CommandHandler handler)
     {
-        return new FromPosition(new FilteredLog(log, filter.from(position.nextSequence())), position, handler);
+        if (Starts.needsLookup(start))
+        {
+            return starts().subscribe(start, handler);
+        }
+        // The check of a position needs the command before it, whatever its subject.
+        final OrderedLog view =
+            start.position().isPresent() ? new FilteredLog(log, filter.from(start.sequence())) : this;
+        return start.subscribeTo(view, handler, sequence -> log.subscribe(sequence, filter, handler));
     }
 
     @Override

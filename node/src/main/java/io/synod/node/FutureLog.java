@@ -148,12 +148,6 @@ public abstract class FutureLog implements OrderedLog
         return access().connector().closeFirst(dependent);
     }
 
-    @Override
-    public Subscription subscribe(final long fromSequence, final CommandHandler handler)
-    {
-        return subscribe(fromSequence, null, handler);
-    }
-
     /** The filter is null for all commands. */
     Subscription subscribe(final long fromSequence, final SubjectFilter filter, final CommandHandler handler)
     {
@@ -181,8 +175,8 @@ public abstract class FutureLog implements OrderedLog
     @Override
     public Subscription subscribe(final Start start, final CommandHandler handler)
     {
-        return Starts.needsLookup(start) ?
-            starts().subscribe(start, handler) : OrderedLog.super.subscribe(start, handler);
+        return Starts.needsLookup(start) ? starts().subscribe(start, handler) :
+            start.subscribeTo(this, handler, sequence -> subscribe(sequence, null, handler));
     }
 
     @Override

@@ -118,15 +118,21 @@ public final class LoopLog extends FutureLog
     }
 
     @Override
-    LogFutures futures()
+    public int logId()
     {
-        return futures;
+        return node.logId();
     }
 
     @Override
-    public Subscription subscribe(final long fromSequence, final CommandHandler handler)
+    public String logName()
     {
-        return node.subscribe(fromSequence, handler);
+        return node.logName();
+    }
+
+    @Override
+    LogFutures futures()
+    {
+        return futures;
     }
 
     @Override

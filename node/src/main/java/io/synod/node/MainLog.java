@@ -30,6 +30,18 @@ public abstract class MainLog extends FutureLog
     abstract ClientConfig clientConfig();
 
     @Override
+    public int logId()
+    {
+        return 0;
+    }
+
+    @Override
+    public String logName()
+    {
+        return "@default";
+    }
+
+    @Override
     LogAccess access()
     {
         return connector.main();

@@ -217,13 +217,6 @@ public record NodeConfig(
             segmentLength, transport, newSessionTimeoutNs, maxConnections, idleMode);
     }
 
-    /** @deprecated use {@link #withSessionTimeout}. */
-    @Deprecated
-    public NodeConfig withSessionTimeoutNs(final long newSessionTimeoutNs)
-    {
-        return withSessionTimeout(Duration.ofNanos(newSessionTimeoutNs));
-    }
-
     public NodeConfig withMaxConnections(final int newMaxConnections)
     {
         return new NodeConfig(memberId, members, dataDirectory, clusterName, timing, limits, priority, durability,

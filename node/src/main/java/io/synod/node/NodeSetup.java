@@ -186,24 +186,10 @@ public final class NodeSetup
         return with(NodeOptions.READ_LEASE, leaseNs);
     }
 
-    /** @deprecated use {@link #withReadLease(Duration)}. */
-    @Deprecated
-    public NodeSetup withReadLease(final long leaseNs)
-    {
-        return withReadLease(Duration.ofNanos(leaseNs));
-    }
-
     /** Returns the length of the read lease, or zero if a leader confirms every query with a majority. */
     public Duration readLease()
     {
         return Duration.ofNanos(get(NodeOptions.READ_LEASE));
-    }
-
-    /** @deprecated use {@link #readLease}. */
-    @Deprecated
-    public long readLeaseNs()
-    {
-        return get(NodeOptions.READ_LEASE);
     }
 
     /**

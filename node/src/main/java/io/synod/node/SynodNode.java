@@ -135,58 +135,6 @@ public final class SynodNode extends MainLog
         return new NodeBuilder(setup);
     }
 
-    /**
-     * Starts a node without a state machine. At a cluster's first startup, a member participates only once all members
-     * have contacted each other. After a restart, it participates immediately.
-     *
-     * @param config the node's configuration.
-     * @return a running node, which the caller must close.
-     * @throws ConfigException if the configuration is invalid, the directory belongs to another member, or the JVM was
-     *         started without a required flag.
-     * @throws io.synod.journal.StorageFault if the journal is too damaged for the member to participate.
-     * @deprecated use {@link #builder(int, String, Path)}, or {@link #builder(NodeSetup)} with {@link NodeSetup#of}.
-     */
-    @Deprecated(since = "0.3.0")
-    public static SynodNode launch(final NodeConfig config)
-    {
-        return launch(config, null);
-    }
-
-    /**
-     * Starts a node with a state machine. At every startup, the state machine restores its newest snapshot and applies
-     * the commands after it. Without snapshots, it replays the entire log.
-     *
-     * @param config  the node's configuration.
-     * @param machine a new instance, used only by this node.
-     * @return a running node, which the caller must close.
-     * @throws ConfigException if the configuration is invalid, the directory belongs to another member, or the JVM was
-     *         started without a required flag.
-     * @throws io.synod.journal.StorageFault if the journal is too damaged for the member to participate.
-     * @deprecated use {@link #builder(int, String, Path)}, or {@link #builder(NodeSetup)} with {@link NodeSetup#of},
-     *             and {@link NodeBuilder#stateMachine}.
-     */
-    @Deprecated(since = "0.3.0")
-    public static SynodNode launch(final NodeConfig config, final ReplicatedStateMachine machine)
-    {
-        return launch(NodeSetup.of(config), machine);
-    }
-
-    /**
-     * Starts a node from a complete set of options.
-     *
-     * @param setup   the node's options.
-     * @param machine a new instance, used only by this node; null for none.
-     * @return a running node, which the caller must close.
-     * @throws ConfigException as for {@link #launch(NodeConfig)}.
-     * @throws io.synod.journal.StorageFault as for {@link #launch(NodeConfig)}.
-     * @deprecated use {@link #builder(NodeSetup)} and {@link NodeBuilder#stateMachine}.
-     */
-    @Deprecated(since = "0.3.0")
-    public static SynodNode launch(final NodeSetup setup, final ReplicatedStateMachine machine)
-    {
-        return launch(setup, machine, null, List.of());
-    }
-
     static SynodNode launch(
         final NodeSetup setup,
         final ReplicatedStateMachine machine,
@@ -253,12 +201,6 @@ public final class SynodNode extends MainLog
     }
 
     @Override
-    public Subscription subscribe(final long fromSequence, final CommandHandler handler)
-    {
-        return subscribe(fromSequence, null, handler);
-    }
-
-    @Override
     Subscription subscribe(final long fromSequence, final SubjectFilter filter, final CommandHandler handler)
     {
         SubscriptionNames.check(fromSequence);
@@ -275,17 +217,6 @@ public final class SynodNode extends MainLog
     public boolean awaitTakingPart(final Duration timeout) throws InterruptedException
     {
         return process.awaitTakingPart(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);
-    }
-
-    /**
-     * Waits until this member participates in the cluster.
-     *
-     * @deprecated use {@link #awaitTakingPart(Duration)}.
-     */
-    @Deprecated
-    public boolean awaitTakingPart(final long timeout, final TimeUnit unit) throws InterruptedException
-    {
-        return process.awaitTakingPart(timeout, unit);
     }
 
     /**

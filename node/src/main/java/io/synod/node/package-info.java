@@ -15,8 +15,7 @@
  * {@link LoopLog}, {@link MemberChangeResult}, {@link NodeConfig}, {@link NodeFile}, {@link NodeReport},
  * {@link NodeSetup}</dd>
  * <dt>Only for compatibility</dt>
- * <dd>{@link FutureLog}, {@link MainLog}, {@link MembersClient}, {@link Options}, {@link StatusClient},
- * {@link SubscriptionsClient}</dd>
+ * <dd>{@link FutureLog}, {@link MainLog}, {@link Options}</dd>
  * </dl>
  * May import: the other packages of this module, and the modules that this module depends on.
  */

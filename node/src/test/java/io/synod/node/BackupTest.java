@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.Appender;
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.backup.BackupSummary;
 import io.synod.backup.BackupWriter;
@@ -257,7 +258,8 @@ final class BackupTest
         final Path old = directory.resolve("old");
         try (SynodClient client = SynodClient.connect(ClientConfig.defaults(members));
             Appender appender = client.newAppender();
-            Subscription subscription = client.subscribe(1, (sequence, timeNs, session, buffer, offset, length) ->
+            Subscription subscription =
+                client.subscribe(Start.beginning(), (sequence, timeNs, session, buffer, offset, length) ->
             {
             }))
         {

@@ -73,7 +73,7 @@ final class BlockingPollTest
     {
         final OrderedLog log = bus.log(side);
         return List.of(
-            log.subscribe(1, Bus.IGNORE), log.subscribe(Start.beginning(), Bus.IGNORE),
+            log.subscribe(Start.beginning(), Bus.IGNORE), log.subscribe(Start.beginning(), Bus.IGNORE),
             log.subscribe("n", Start.beginning(), Bus.IGNORE));
     }
 
@@ -175,7 +175,7 @@ final class BlockingPollTest
 
     private static void readOne(final OrderedLog log)
     {
-        try (Subscription subscription = log.subscribe(1, Bus.IGNORE))
+        try (Subscription subscription = log.subscribe(Start.beginning(), Bus.IGNORE))
         {
             TestCluster.await("a command", () -> subscription.poll(1) > 0);
         }
@@ -198,7 +198,8 @@ final class BlockingPollTest
         {
             for (int i = 0; i < count; i++)
             {
-                final Subscription subscription = Bus.get(threads.submit(() -> log.subscribe(1, (s, t, id, b, o, l) ->
+                final Subscription subscription =
+                    Bus.get(threads.submit(() -> log.subscribe(Start.beginning(), (s, t, id, b, o, l) ->
                 {
                     handling.countDown();
                     TestCluster.await(release);

@@ -100,7 +100,8 @@ final class BusyCarriersTest
     @Test
     void aWaitingVirtualThreadDoesNotHoldTheSharedStream() throws Throwable
     {
-        final List<Subscription> all = Stream.generate(() -> bus.client.subscribe(1, Bus.IGNORE)).limit(3).toList();
+        final List<Subscription> all =
+            Stream.generate(() -> bus.client.subscribe(Start.beginning(), Bus.IGNORE)).limit(3).toList();
         all.get(0).close();
         for (int round = 0; round < ROUNDS; round++)
         {
@@ -121,7 +122,8 @@ final class BusyCarriersTest
         for (int round = 1; round <= ROUNDS; round++)
         {
             final long from = 1000L * round;
-            final Future<Subscription> opening = virtual.submit(() -> bus.client.subscribe(from, Bus.IGNORE));
+            final Future<Subscription> opening =
+                virtual.submit(() -> bus.client.subscribe(Start.sequence(from), Bus.IGNORE));
             whileCarriersAreBusy(() -> assertTrue(listener.awaitHandled(bus.append("command"), PATIENCE)));
             assertEquals(from, Bus.get(opening).nextSequence());
         }
@@ -153,7 +155,7 @@ final class BusyCarriersTest
     @Test
     void aCommandAnInterruptOrACloseEndsTheWaitOfALoneVirtualThread() throws Exception
     {
-        final Subscription only = bus.client.subscribe(1, Bus.IGNORE);
+        final Subscription only = bus.client.subscribe(Start.beginning(), Bus.IGNORE);
         final List<Object> results = new CopyOnWriteArrayList<>();
         final List<ThrowingConsumer<Thread>> events =
             List.of(thread -> bus.append("command"), Thread::interrupt, thread -> only.close());

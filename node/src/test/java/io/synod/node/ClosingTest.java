@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.Appender;
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.journal.Durability;
 import io.synod.journal.JournalInspection;
@@ -145,7 +146,8 @@ final class ClosingTest
         {
             final Appender appender = client.newAppender();
             final Subscription subscription = client.subscribe(
-                1, (sequence, timeNs, session, buffer, offset, length) -> read.add(buffer.getLong(offset)));
+                Start.beginning(), (sequence, timeNs, session, buffer, offset, length) ->
+                    read.add(buffer.getLong(offset)));
             TestCluster.append(appender, 1, 10, TestCluster.NOBODY);
             TestCluster.await("read", () -> subscription.poll(100) >= 0 && read.size() == 10);
             for (int i = 11; i <= 20; i++)
@@ -195,7 +197,8 @@ final class ClosingTest
         assertEquals(Appender.CLOSED, appender.offer(COMMAND, 0, 8));
         assertEquals(0, appender.poll(TestCluster.NOBODY));
         assertThrows(IllegalStateException.class, node::newAppender);
-        assertThrows(IllegalStateException.class, () -> node.subscribe(1, (s, t, c, b, o, l) -> COMMAND.putLong(0, s)));
+        assertThrows(IllegalStateException.class, () ->
+            node.subscribe(Start.beginning(), (s, t, c, b, o, l) -> COMMAND.putLong(0, s)));
         assertThrows(IllegalStateException.class, () -> node.append(new byte[8]));
     }
 
@@ -225,7 +228,7 @@ final class ClosingTest
     {
         final SynodClient client = newClient();
         final Appender appender = client.newAppender();
-        final Subscription subscription = client.subscribe(1, (s, t, c, b, o, l) -> client.close());
+        final Subscription subscription = client.subscribe(Start.beginning(), (s, t, c, b, o, l) -> client.close());
         TestCluster.append(appender, 1, 2, TestCluster.NOBODY);
 
         final int[] polled = { 0 };
@@ -296,7 +299,7 @@ final class ClosingTest
     void whatWouldWaitForItselfIsRefused() throws Exception
     {
         final List<String> refusals = new ArrayList<>();
-        final Subscription subscription = node.subscribe(1, (s, t, c, b, o, l) ->
+        final Subscription subscription = node.subscribe(Start.beginning(), (s, t, c, b, o, l) ->
             refusals.add(assertThrows(IllegalStateException.class, node::close).getMessage()));
         assertEquals(1, node.append(new byte[8]).get());
         TestCluster.await("read", () -> subscription.poll(1) == 1);
@@ -326,7 +329,7 @@ final class ClosingTest
         final CountDownLatch goOn = new CountDownLatch(1);
         final Subscription[] subscription = new Subscription[1];
         final long[] read = new long[1];
-        subscription[0] = node.subscribe(1, (s, t, c, buffer, offset, length) ->
+        subscription[0] = node.subscribe(Start.beginning(), (s, t, c, buffer, offset, length) ->
         {
             subscription[0].close();
             closed.countDown();

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.protocol.Ballot;
-import io.synod.protocol.Proposal;
 import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.MemberStatus;
@@ -174,40 +173,5 @@ final class ClusterAdminTest
         thread.start();
         TestCluster.await("the call", () -> thread.getState() == Thread.State.WAITING);
         return thread;
-    }
-
-    /** Programs of earlier releases have these. */
-    @Test
-    @SuppressWarnings("deprecation")
-    void theClassesBeforeThisOneStillWork() throws Exception
-    {
-        try (TestCluster cluster = new TestCluster(directory, 2, null);
-            StatusClient status = StatusClient.open(ClientConfig.defaults(cluster.members()));
-            MembersClient members = MembersClient.open(ClientConfig.defaults(cluster.members()));
-            SubscriptionsClient subscriptions = SubscriptionsClient.open(ClientConfig.defaults(cluster.members())))
-        {
-            final long timeoutNs = TIMEOUT.toNanos();
-            assertEquals(List.of(StatusClient.Reach.ANSWERED, StatusClient.Reach.ANSWERED),
-                status.ask(timeoutNs).stream().map(StatusClient.Answer::reach).toList());
-            assertTrue(status.changeMember(
-                cluster.leader(), new MemberOrder(MemberChange.PRIORITY, 1, 5), timeoutNs) > 0);
-            assertEquals(Proposal.NO_CHANGE, members.change(MemberChange.PROMOTE, 9, timeoutNs));
-            assertEquals(0, members.change(MemberChange.PROMOTE, 1, timeoutNs));
-            assertEquals(2, members.leader().epoch);
-
-            try (var named = cluster.node(0).subscribe(
-                "billing", 1, (sequence, timeNs, session, buffer, offset, length) -> {}))
-            {
-                cluster.node(0).append(new byte[1]).get(30, TimeUnit.SECONDS);
-                TestCluster.await("a position", () ->
-                {
-                    named.poll(10);
-                    return !subscriptions.list(timeoutNs).isEmpty();
-                });
-            }
-            assertEquals("billing", subscriptions.list(timeoutNs).get(0).name());
-            assertTrue(subscriptions.remove("billing", timeoutNs));
-            assertEquals(List.of(), subscriptions.list(timeoutNs));
-        }
     }
 }

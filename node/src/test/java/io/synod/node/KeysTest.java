@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.journal.Durability;
 import io.synod.journal.InspectedRecord;
@@ -84,8 +85,9 @@ final class KeysTest
             SynodClient auditor = client("auditor", "read"))
         {
             assertEquals(1, billing.append("paid".getBytes(StandardCharsets.US_ASCII)).get());
-            try (Subscription log = auditor.subscribe(1, (sequence, timeNs, session, buffer, offset, length) ->
-                read.add(buffer.getStringWithoutLengthAscii(offset, length))))
+            try (Subscription log =
+                auditor.subscribe(Start.beginning(), (sequence, timeNs, session, buffer, offset, length) ->
+                    read.add(buffer.getStringWithoutLengthAscii(offset, length))))
             {
                 TestCluster.await("read", () ->
                 {
@@ -97,7 +99,7 @@ final class KeysTest
             final String refusal = assertThrows(ConfigException.class, () -> auditor.append(new byte[1])).getMessage();
             assertTrue(refusal.startsWith("keys: 'auditor read' has no right to append"), refusal);
             assertThrows(ConfigException.class, auditor::newAppender);
-            assertThrows(ConfigException.class, () -> billing.subscribe(1, null));
+            assertThrows(ConfigException.class, () -> billing.subscribe(Start.beginning(), null));
             assertEquals(2, node.append(new byte[1]).get());
         }
         assertEquals(Set.of(Sender.of(Party.client("billing", Party.Right.parse("append"))).owner(),
@@ -141,8 +143,9 @@ final class KeysTest
         final int[] mostPolls = new int[1];
         try (SynodNode node = Nodes.start(config.withDurability(Durability.WRITTEN));
             SynodClient billing = client("billing", "append,read");
-            Subscription log = billing.subscribe(1, (sequence, timeNs, session, buffer, offset, length) ->
-                read[0] = sequence))
+            Subscription log =
+                billing.subscribe(Start.beginning(), (sequence, timeNs, session, buffer, offset, length) ->
+                    read[0] = sequence))
         {
             final Callable<Long> appendAndRead = () ->
             {

@@ -19,6 +19,7 @@ import io.synod.Consistency;
 import io.synod.OrderedLog;
 import io.synod.Querier;
 import io.synod.ReplicatedStateMachine;
+import io.synod.Start;
 import io.synod.StateLimit;
 import io.synod.Subscription;
 
@@ -164,8 +165,9 @@ final class LentBuffersTest
     private static void checkCommands(final OrderedLog log)
     {
         final Reader commands = new Reader();
-        try (Subscription subscription = log.subscribe(1, (sequence, timeNs, sessionId, buffer, offset, length) ->
-            commands.read(buffer, offset, length)))
+        try (Subscription subscription =
+            log.subscribe(Start.beginning(), (sequence, timeNs, sessionId, buffer, offset, length) ->
+                commands.read(buffer, offset, length)))
         {
             while (commands.calls < COMMANDS)
             {

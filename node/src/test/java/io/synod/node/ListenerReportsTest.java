@@ -44,7 +44,7 @@ class ListenerReportsTest
     private static LogPosition positionAfter(final OrderedLog log, final long sequence) throws Exception
     {
         final List<Message<byte[]>> read = new ArrayList<>();
-        try (Subscription subscription = log.subscribe(sequence, Codec.bytes().handler(read::add)))
+        try (Subscription subscription = log.subscribe(Start.sequence(sequence), Codec.bytes().handler(read::add)))
         {
             subscription.poll(1, Bus.LONG);
             assertEquals(read.get(0).position(log), subscription.position(log));

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import io.synod.AckHandler;
 import io.synod.Acknowledged;
 import io.synod.Appender;
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.journal.Durability;
 
@@ -77,7 +78,7 @@ final class LongPauseTest
             final Appender appender = client.newAppender();
             final Appender own = node.newAppender();
             final Subscription subscription = client.subscribe(
-                1, (sequence, timeNs, session, buffer, offset, length) -> read.add(sequence));
+                Start.beginning(), (sequence, timeNs, session, buffer, offset, length) -> read.add(sequence));
             TestCluster.append(appender, 1, 10, TestCluster.NOBODY);
             TestCluster.append(own, 1, 10, TestCluster.NOBODY);
             TestCluster.await("read", () -> subscription.poll(100) >= 0 && read.size() == 20);

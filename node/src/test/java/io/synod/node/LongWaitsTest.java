@@ -146,7 +146,7 @@ final class LongWaitsTest
         final CompletableFuture<byte[]> query = connect(open, "orders", otherKeys).query(COMMAND, Consistency.LOCAL);
         final SynodClient withoutKeys = connect(locked, "orders", "");
         final List<Appender> appenders = List.of(withoutKeys.newAppender(), withoutKeys.newAppender());
-        final Subscription plain = connect(locked, "orders", otherKeys).subscribe(1, IGNORE);
+        final Subscription plain = connect(locked, "orders", otherKeys).subscribe(Start.beginning(), IGNORE);
         final Subscription named = connect(down, "orders", "").subscribe("audit", 1, IGNORE);
 
         final String otherName = "this client has clusterName 'billing', but member 0 at " + open.substring(2) +

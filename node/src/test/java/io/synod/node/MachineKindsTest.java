@@ -160,7 +160,7 @@ final class MachineKindsTest
             final OrderedLog log = create(node, "unlisted");
             for (int i = 0; i < 2; i++)
             {
-                log.subscribe(1, (sequence, timeNs, sessionId, buffer, offset, length) -> {}).close();
+                log.subscribe(Start.beginning(), (sequence, timeNs, sessionId, buffer, offset, length) -> {}).close();
             }
         }
         finally

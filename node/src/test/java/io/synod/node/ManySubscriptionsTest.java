@@ -175,13 +175,14 @@ final class ManySubscriptionsTest
         final List<Listener> listeners = listen(auditor, auditor.log(LOG), billing.log(LOG));
         final List<Listener> revoked = listen(former, former.log(LOG));
         final List<Subscription> stalled =
-            List.of(auditor.subscribe(1, checked(auditor)), billing.log(LOG).subscribe(1, checked(billing.log(LOG))));
+            List.of(auditor.subscribe(Start.beginning(), checked(auditor)),
+                billing.log(LOG).subscribe(Start.beginning(), checked(billing.log(LOG))));
         Bus.get(CompletableFuture.allOf(append(writer, 1, 1), append(writer.log(LOG), 1, 1)));
         awaitHandled(revoked, 1);
 
-        assertNotPermitted(() -> writer.subscribe(2, Bus.IGNORE));
-        assertNotPermitted(() -> writer.log(LOG).subscribe(2, Bus.IGNORE));
-        assertNotPermitted(() -> billing.subscribe(2, Bus.IGNORE));
+        assertNotPermitted(() -> writer.subscribe(Start.sequence(2), Bus.IGNORE));
+        assertNotPermitted(() -> writer.log(LOG).subscribe(Start.sequence(2), Bus.IGNORE));
+        assertNotPermitted(() -> billing.subscribe(Start.sequence(2), Bus.IGNORE));
         KeyFile.withdraw(credentials.clusterFile, "former");
         TestCluster.await("no member serves it", () -> revoked.stream().noneMatch(Listener::isServed));
 
@@ -240,7 +241,7 @@ final class ManySubscriptionsTest
         {
             for (final OrderedLog log : logs)
             {
-                try (Subscription subscription = log.subscribe(1, checked(log)))
+                try (Subscription subscription = log.subscribe(Start.beginning(), checked(log)))
                 {
                     read(subscription, 1 + round % 3);
                     opened.addAll(streamFiles());

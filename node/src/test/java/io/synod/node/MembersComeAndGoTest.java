@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.Appender;
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.member.Release;
 import io.synod.protocol.ConfigException;
@@ -178,7 +179,8 @@ class MembersComeAndGoTest
     {
         final long[] read = new long[1];
         final long startNs = System.nanoTime();
-        try (Subscription subscription = node.subscribe(1, (sequence, timeNs, sessionId, buffer, offset, length) ->
+        try (Subscription subscription =
+            node.subscribe(Start.beginning(), (sequence, timeNs, sessionId, buffer, offset, length) ->
         {
             assertEquals(read[0] + 1, buffer.getLong(offset), "each command once and in order");
             read[0]++;

@@ -173,7 +173,8 @@ final class NamedLogClientTest
         final Set<Thread> before = clientThreads();
         final List<NamedLog> all = IntStream.range(0, 12).mapToObj(i -> newLog(1L << i % 3)).toList();
         final Numbers read = new Numbers();
-        final List<Subscription> subscriptions = all.stream().map(log -> log.subscribe(1, read)).toList();
+        final List<Subscription> subscriptions =
+            all.stream().map(log -> log.subscribe(Start.beginning(), read)).toList();
 
         all.forEach(log -> flood(log, 10, 8));
         await("all commands", () ->
@@ -212,7 +213,7 @@ final class NamedLogClientTest
         try (SynodClient partial = SynodClient.builder(nodes.members.split(",", -1)[0]).connect())
         {
             final NamedLog log = open(partial, route);
-            final Subscription subscription = log.subscribe(1, new Numbers());
+            final Subscription subscription = log.subscribe(Start.beginning(), new Numbers());
             final CompletableFuture<Long> sequence = log.append(command(1, 8));
 
             resultOf(lost);
@@ -230,7 +231,7 @@ final class NamedLogClientTest
         final NamedLog log = newLog(0b010);
         final NamedLog other = newLog(0b010);
         final Appender appender = log.newAppender();
-        final Subscription subscription = log.subscribe(1, new Numbers());
+        final Subscription subscription = log.subscribe(Start.beginning(), new Numbers());
         assertEquals(1, resultOf(log.append(command(1, 8))));
         nodes.delete(1, log.logId());
         final CompletableFuture<Long> waiting = log.append(command(2, 8));
@@ -287,7 +288,7 @@ final class NamedLogClientTest
 
         assertEquals(400, resultOf(sequences.get(399)));
         assertEquals(numbers(400), sequences.stream().map(CompletableFuture::join).toList());
-        read(log.subscribe(1, read), 400);
+        read(log.subscribe(Start.beginning(), read), 400);
         assertEquals(numbers(400), read.all);
     }
 
@@ -296,9 +297,9 @@ final class NamedLogClientTest
     {
         final NamedLog log = newLog(0b001);
         final Numbers late = new Numbers();
-        final Subscription slow = log.subscribe(1, late);
+        final Subscription slow = log.subscribe(Start.beginning(), late);
         await("it is served", () -> slow.poll(1) == 0 && slow.isServed());
-        final Subscription quick = log.subscribe(1, new Numbers());
+        final Subscription quick = log.subscribe(Start.beginning(), new Numbers());
 
         flood(log, 500, 16 << 10);
 
@@ -312,7 +313,7 @@ final class NamedLogClientTest
     {
         final NamedLog log = newLog(ALL);
         final int id = log.logId();
-        final Subscription subscription = log.subscribe(1, new Numbers());
+        final Subscription subscription = log.subscribe(Start.beginning(), new Numbers());
         resultOf(log.append(command(1, 8)));
         read(subscription, 1);
         final int[] serving = {-1};

@@ -97,15 +97,15 @@ final class NamedLogCredentialsTest
         {
             final NamedLog log = open(client, billing);
             final long sequence = resultOf(log.append(command(1, 8)));
-            assertEquals(1, log.subscribe(sequence, new Numbers()).poll(1, PATIENCE));
+            assertEquals(1, log.subscribe(Start.sequence(sequence), new Numbers()).poll(1, PATIENCE));
             assertTrue(log.admin(client.admin().config()).subscriptions(PATIENCE).isPresent());
             assertEquals(1, client.admin().status(PATIENCE).size());
 
             assertRefused("not 'orders'", () -> open(client, orders).append(command(1, 8)));
-            assertRefused("not 'orders'", () -> open(client, orders).subscribe(1, new Numbers()));
+            assertRefused("not 'orders'", () -> open(client, orders).subscribe(Start.beginning(), new Numbers()));
             assertRefused("not 'orders'", () -> open(client, orders).admin(client.admin().config()));
             assertRefused("not the default log", () -> client.append(command(1, 8)));
-            assertRefused("not the default log", () -> client.subscribe(1, new Numbers()));
+            assertRefused("not the default log", () -> client.subscribe(Start.beginning(), new Numbers()));
             assertRefused("or the cluster",
                 () -> log.admin(client.admin().config()).change(MemberChange.REMOVE, 0, PATIENCE));
         }

@@ -283,7 +283,8 @@ final class NamedSubscriptionTest
 
     private static boolean isTruncated(final SynodNode node, final long sequence)
     {
-        try (Subscription subscription = node.subscribe(sequence, (found, timeNs, session, buffer, at, length) -> {}))
+        try (Subscription subscription =
+            node.subscribe(Start.sequence(sequence), (found, timeNs, session, buffer, at, length) -> {}))
         {
             subscription.poll(1);
             return false;
@@ -333,7 +334,7 @@ final class NamedSubscriptionTest
                     IllegalArgumentException.class, () -> node.subscribe(name, Start.beginning(), handler), name);
             }
             assertThrows(IllegalArgumentException.class, () -> node.subscribe("a", 0, handler));
-            try (Subscription unnamed = node.subscribe(1, handler))
+            try (Subscription unnamed = node.subscribe(Start.beginning(), handler))
             {
                 assertThrows(UnsupportedOperationException.class, () -> unnamed.savePosition(Duration.ofSeconds(1)));
             }

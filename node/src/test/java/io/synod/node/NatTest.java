@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import io.synod.Consistency;
 import io.synod.ReplicatedStateMachine;
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.backup.BackupWriter;
 import io.synod.client.aeron.ClientConnection;
@@ -134,8 +135,9 @@ final class NatTest
     {
         final long[] read = { 0 };
         try (SynodClient client = SynodClient.connect(start(hasKeys, mode, "127.0.0.1"));
-            Subscription log = client.subscribe(1, (sequence, timeNs, session, buffer, offset, length) ->
-                assertEquals(++read[0], sequence)))
+            Subscription log =
+                client.subscribe(Start.beginning(), (sequence, timeNs, session, buffer, offset, length) ->
+                    assertEquals(++read[0], sequence)))
         {
             for (int round = 1; round <= 2; round++)
             {
@@ -206,7 +208,8 @@ final class NatTest
             final byte[] query = new byte[4000];
             assertArrayEquals(
                 query, client.query(query, Consistency.LINEARIZABLE).get(LONG.toSeconds(), TimeUnit.SECONDS));
-            try (Subscription log = client.subscribe(1, (sequence, timeNs, session, buffer, at, length) -> read[0]++))
+            try (Subscription log =
+                client.subscribe(Start.beginning(), (sequence, timeNs, session, buffer, at, length) -> read[0]++))
             {
                 TestCluster.await("the command read", () -> log.poll(1) >= 0 && read[0] == 1);
             }

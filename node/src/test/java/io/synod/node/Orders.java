@@ -8,6 +8,7 @@ import java.util.function.IntFunction;
 import org.agrona.collections.LongArrayList;
 
 import io.synod.Appender;
+import io.synod.Start;
 import io.synod.Subscription;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -59,8 +60,9 @@ final class Orders
     {
         final long[] codes = new long[(int)length];
         try (SynodClient client = SynodClient.connect(config);
-            Subscription subscription = client.subscribe(1, (sequence, timeNs, sessionId, buffer, offset, bytes) ->
-                codes[(int)sequence - 1] = buffer.getLong(offset)))
+            Subscription subscription =
+                client.subscribe(Start.beginning(), (sequence, timeNs, sessionId, buffer, offset, bytes) ->
+                    codes[(int)sequence - 1] = buffer.getLong(offset)))
         {
             ProcessCluster.await(
                 () -> length + " commands of member " + memberId + ", now at " + subscription.nextSequence(), () ->

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.OrderedLog;
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.client.aeron.RawClient;
 import io.synod.client.aeron.RawClient.Line;
@@ -229,7 +230,7 @@ final class OwnershipTest
         {
             final long[] session = new long[1];
             try (SynodClient owner = SynodClient.connect(as(cluster, "billing", "append,read"));
-                Subscription log = owner.subscribe(owner.append(new byte[1]).get(),
+                Subscription log = owner.subscribe(Start.sequence(owner.append(new byte[1]).get()),
                     (sequence, timeNs, sessionId, buffer, offset, length) -> session[0] = sessionId))
             {
                 TestCluster.await("its command", () -> log.poll(1) > 0);

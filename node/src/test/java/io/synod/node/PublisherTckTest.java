@@ -55,7 +55,7 @@ final class PublisherTckTest
         bus = new Bus(directory);
         bus.fill(1000, 1);
         // Keeps the client's media driver running between the rules.
-        bus.client.subscribe(1, Bus.IGNORE);
+        bus.client.subscribe(Start.beginning(), Bus.IGNORE);
     }
 
     @AfterEach
@@ -140,7 +140,7 @@ final class PublisherTckTest
         private Subscription subscribe(final long last, final CommandHandler handler)
         {
             final AtomicReference<Subscription> own = new AtomicReference<>();
-            own.set(log.subscribe(1, (sequence, timeNs, sessionId, buffer, offset, length) ->
+            own.set(log.subscribe(Start.beginning(), (sequence, timeNs, sessionId, buffer, offset, length) ->
             {
                 handler.onCommand(sequence, timeNs, sessionId, buffer, offset, length);
                 if (sequence == last)

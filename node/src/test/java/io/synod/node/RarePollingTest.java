@@ -87,7 +87,7 @@ final class RarePollingTest
             for (final OrderedLog log : List.of(node, clients.get(0)))
             {
                 final String side = log.getClass().getSimpleName();
-                polls.put(side + " subscription", reading(log.subscribe(1, (s, t, id, b, o, l) -> {})));
+                polls.put(side + " subscription", reading(log.subscribe(Start.beginning(), (s, t, id, b, o, l) -> {})));
                 polls.put(side + " name", reading(log.subscribe(side, Start.beginning(), (s, t, id, b, o, l) -> {})));
                 polls.put(side + " submitter", new Submitting(log.newSubmitter()));
                 polls.put(side + " querier", asking(log.newQuerier()));

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.retention.RetentionConfig;
 
@@ -54,7 +55,7 @@ final class ReleaseTest
     {
         final long[] read = new long[1];
         try (Subscription subscription = node.subscribe(
-            sequence, (found, timeNs, session, buffer, offset, length) -> read[0] = found))
+            Start.sequence(sequence), (found, timeNs, session, buffer, offset, length) -> read[0] = found))
         {
             TestCluster.await("a command", () -> subscription.poll(1) > 0);
         }

@@ -14,6 +14,7 @@ import org.agrona.CloseHelper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.backup.BackupWriter;
 import io.synod.backup.Restore;
@@ -105,7 +106,8 @@ class ReleasedDirectoryTest
     private static String digest(final SynodNode node) throws Exception
     {
         final MessageDigest sha = MessageDigest.getInstance("SHA-256");
-        try (Subscription subscription = node.subscribe(1, (sequence, timeNs, sessionId, buffer, offset, length) ->
+        try (Subscription subscription =
+            node.subscribe(Start.beginning(), (sequence, timeNs, sessionId, buffer, offset, length) ->
         {
             final byte[] line = new byte[length + 1];
             buffer.getBytes(offset, line, 0, length);

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.CommandHandler;
 import io.synod.LogTruncatedException;
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.retention.RetentionConfig;
 
@@ -79,7 +80,7 @@ final class RetentionTest
                 assertNull(cluster.node(i).fault());
             }
             final CommandHandler nobody = (sequence, timeNs, session, buffer, offset, length) -> {};
-            try (Subscription subscription = node.subscribe(1, nobody))
+            try (Subscription subscription = node.subscribe(Start.beginning(), nobody))
             {
                 final LogTruncatedException gone =
                     assertThrows(LogTruncatedException.class, () -> subscription.poll(1));
@@ -123,7 +124,8 @@ final class RetentionTest
 
     private static long firstSequence(final SynodNode node)
     {
-        try (Subscription subscription = node.subscribe(1, (sequence, timeNs, session, buffer, offset, length) -> {}))
+        try (Subscription subscription =
+            node.subscribe(Start.beginning(), (sequence, timeNs, session, buffer, offset, length) -> {}))
         {
             // An empty poll proves nothing: a member reports its decided sequence just before readers can see it.
             TestCluster.await("the first command", () -> subscription.poll(1) > 0);

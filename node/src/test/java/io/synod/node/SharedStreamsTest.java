@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import io.synod.LogOptions;
 import io.synod.OrderedLog;
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.client.logs.ClusterLogs;
@@ -91,7 +92,8 @@ class SharedStreamsTest
             final OrderedLog log =
                 isNamed ? ((ClusterLogs)client.logs()).open(nodes.create(1, 1), LogOptions.defaults()) : client;
             final List<Numbers> handlers = Stream.generate(Numbers::new).limit(9).toList();
-            final List<Subscription> all = handlers.stream().map(handler -> log.subscribe(1, handler)).toList();
+            final List<Subscription> all =
+                handlers.stream().map(handler -> log.subscribe(Start.beginning(), handler)).toList();
             // The first subscription had no other to share with, and stays on its stream while it is not polled.
             all.get(0).close();
             final List<FutureTask<Void>> readers = all.subList(2, all.size()).stream()
@@ -127,7 +129,8 @@ class SharedStreamsTest
         final String members = TestCluster.membersOn(TestCluster.freePorts(1));
         try (SynodClient client = SynodClient.builder(members).connect())
         {
-            final List<Subscription> all = Stream.generate(() -> client.subscribe(1, new Numbers())).limit(3).toList();
+            final List<Subscription> all =
+                Stream.generate(() -> client.subscribe(Start.beginning(), new Numbers())).limit(3).toList();
             try (SynodNode first = start(members, "first"))
             {
                 read(all.get(1), append(first, 1, RING_FULL, LONG));
@@ -149,7 +152,8 @@ class SharedStreamsTest
         final List<WeakReference<Object>> buffers = new ArrayList<>();
         try (Bus bus = new Bus(directory))
         {
-            final Subscription subscription = bus.client.subscribe(1, (sequence, timeNs, id, buffer, offset, length) ->
+            final Subscription subscription =
+                bus.client.subscribe(Start.beginning(), (sequence, timeNs, id, buffer, offset, length) ->
                 buffers.add(new WeakReference<>(Objects.requireNonNullElse(buffer.byteArray(), buffer.byteBuffer()))));
             read(subscription, bus.fill(1, 1 << 20));
             read(subscription, bus.fill(1, 10_000));

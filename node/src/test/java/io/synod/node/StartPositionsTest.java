@@ -145,7 +145,8 @@ final class StartPositionsTest
                 assertFalse(read.get(0).time().isBefore(soon));
                 TestCluster.await("all are dropped", () -> never.poll(100) == 0 && never.nextSequence() > sequence);
                 assertEquals(1, read.size());
-                assertTrue(sequence == 1 || first(node.subscribe(sequence - 1, handler)).time().isBefore(soon));
+                assertTrue(sequence == 1 || first(node.subscribe(Start.sequence(sequence - 1), handler)).time()
+                    .isBefore(soon));
             }
         }
     }
@@ -157,7 +158,7 @@ final class StartPositionsTest
         try (TestCluster cluster = new TestCluster(directory, 1, null); SynodClient client = connect(cluster))
         {
             append(client);
-            final Instant first = first(client.subscribe(1, handler)).time();
+            final Instant first = first(client.subscribe(Start.beginning(), handler)).time();
             read.clear();
             listener = client.listen(Start.time(first.plusNanos(1)), handler);
             assertTrue(listener.awaitHandled(append(client), Duration.ofMinutes(1)));
@@ -179,7 +180,7 @@ final class StartPositionsTest
             }
             assertEquals(1, first(client.subscribe("empty", Start.now(), handler)).sequence(), "it was never polled");
 
-            final Start third = Start.time(first(node.subscribe(3, handler)).time());
+            final Start third = Start.time(first(node.subscribe(Start.sequence(3), handler)).time());
             final Subscription now = node.subscribe("now", Start.now(), handler);
             append(node);
             append(node);

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.transport.aeron.DriverMode;
 import io.synod.transport.aeron.TransportConfig;
@@ -126,7 +127,8 @@ final class SubscribersTest
             {
                 final long[] last = { 0 };
                 final SynodClient owner = i == 0 ? silentClient : client;
-                subscriptions.add(owner.subscribe(1, (sequence, timeNs, sessionId, buffer, offset, length) ->
+                subscriptions.add(
+                    owner.subscribe(Start.beginning(), (sequence, timeNs, sessionId, buffer, offset, length) ->
                 {
                     assertEquals(++last[0], sequence);
                     assertEquals(last[0], LoadSession.numberOf(buffer.getLong(offset)));

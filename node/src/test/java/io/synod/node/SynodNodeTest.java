@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.Acknowledged;
 import io.synod.Appender;
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.protocol.ConfigException;
 
@@ -115,7 +116,8 @@ final class SynodNodeTest
             assertEquals(Appender.TOO_LONG, appender.offer(command, 0, (1 << 20) + 1));
 
             final int[] read = { 0 };
-            final Subscription subscription = client.subscribe(1, (sequence, timeNs, session, buffer, offset, length) ->
+            final Subscription subscription =
+                client.subscribe(Start.beginning(), (sequence, timeNs, session, buffer, offset, length) ->
             {
                 assertEquals(lengths[read[0]++], length);
                 assertEquals(read[0], sequence);

@@ -21,6 +21,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.AckHandler;
 import io.synod.Appender;
 import io.synod.ReplicatedStateMachine;
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.journal.Durability;
 import io.synod.protocol.Ballot;
@@ -225,7 +226,8 @@ final class TestCluster implements AutoCloseable
     {
         final List<Long> read = new ArrayList<>();
         try (Subscription subscription = node.subscribe(
-            1, (sequence, timeNs, sessionId, buffer, offset, length) -> read.add(buffer.getLong(offset))))
+            Start.beginning(), (sequence, timeNs, sessionId, buffer, offset, length) ->
+                read.add(buffer.getLong(offset))))
         {
             await(count + " commands at " + node.config().memberId(), () ->
             {

@@ -40,6 +40,7 @@ import io.synod.Codec;
 import io.synod.LogProducer;
 import io.synod.NamedLogs;
 import io.synod.OrderedLog;
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.messaging.AtomicAppender;
 import io.synod.messaging.AtomicBatch;
@@ -349,7 +350,7 @@ final class ReleasedLogsTest
 
         final OrderedLog copies = logs.logAsync("copies").get();
         final List<Integer> read = new ArrayList<>();
-        try (Subscription subscription = copies.subscribe(1, AtomicAppender.unwrap(copies,
+        try (Subscription subscription = copies.subscribe(Start.beginning(), AtomicAppender.unwrap(copies,
             (sequence, timeNs, sessionId, buffer, offset, length) ->
                 read.add(Integer.valueOf(buffer.getStringWithoutLengthUtf8(offset, length))))))
         {

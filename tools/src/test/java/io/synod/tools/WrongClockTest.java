@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.LogOptions;
 import io.synod.OrderedLog;
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.node.SynodClient;
 import io.synod.testkit.ClusterLauncher;
@@ -121,7 +122,7 @@ class WrongClockTest
             final long last = log.append(new byte[] {1}).get();
             final long afterMs = System.currentTimeMillis();
             final List<Long> timesMs = new ArrayList<>();
-            try (Subscription subscription = log.subscribe(1,
+            try (Subscription subscription = log.subscribe(Start.beginning(),
                 (sequence, timeNs, sessionId, buffer, offset, length) -> timesMs.add(timeNs / 1_000_000)))
             {
                 while (timesMs.size() < last)

@@ -134,11 +134,4 @@ public final class GatewayConfig
     {
         return with(copy -> copy.passwordCost = newCost);
     }
-
-    /** @deprecated use {@link #withProgressInterval(Duration)}. */
-    @Deprecated
-    public GatewayConfig withProgressInterval(final long newProgressNs)
-    {
-        return withProgressInterval(Duration.ofNanos(newProgressNs));
-    }
 }

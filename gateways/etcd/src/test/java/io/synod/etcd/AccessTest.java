@@ -12,12 +12,11 @@ import com.google.protobuf.ByteString;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-import io.synod.Appender;
 import io.synod.CommandHandler;
 import io.synod.Consistency;
-import io.synod.OrderedLog;
 import io.synod.Subscription;
 import io.synod.store.Store;
+import io.synod.testkit.PartialLog;
 
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -34,7 +33,7 @@ final class AccessTest
     private final Store store = Store.on(new Members());
     private final Access access = new Access(store, null, false, false);
 
-    private final class Members implements OrderedLog
+    private final class Members extends PartialLog
     {
         @Override
         public CompletableFuture<byte[]> query(final byte[] query, final Consistency consistency)
@@ -43,19 +42,7 @@ final class AccessTest
         }
 
         @Override
-        public Appender newAppender()
-        {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
         public Subscription subscribe(final long fromSequence, final CommandHandler handler)
-        {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public CompletableFuture<Long> append(final byte[] command)
         {
             throw new UnsupportedOperationException();
         }

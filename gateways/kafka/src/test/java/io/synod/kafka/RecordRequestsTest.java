@@ -53,6 +53,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import io.synod.LogProducer;
 import io.synod.ProducerOptions;
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.kafka.protocol.Apis;
 import io.synod.spi.PartitionMarks;
@@ -384,7 +385,8 @@ class RecordRequestsTest
 
         final Set<Long> entryTimes = new HashSet<>();
         try (Subscription all = cluster.node(0).log(topic + "/0")
-            .subscribe(1, (sequence, timeNs, sessionId, buffer, offset, bytes) -> entryTimes.add(timeNs)))
+            .subscribe(Start.beginning(), (sequence, timeNs, sessionId, buffer, offset, bytes) ->
+                entryTimes.add(timeNs)))
         {
             KafkaCluster.await("all commands", () -> all.poll(count) == 0 && all.nextSequence() > count);
         }

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.Codec;
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.failure.Reason;
 import io.synod.node.SynodClient;
@@ -98,8 +99,9 @@ final class ReleasedSecuredClusterTest
         final List<String> lines = new ArrayList<>(IntStream.rangeClosed(1, 30).mapToObj(i -> "line" + i).toList());
         lines.addAll(List.of("debit", "credit"));
         final List<String> read = new ArrayList<>();
-        try (Subscription subscription = node.subscribe(1, (sequence, timeNs, sessionId, buffer, offset, length) ->
-            read.add(buffer.getStringWithoutLengthUtf8(offset, length))))
+        try (Subscription subscription =
+            node.subscribe(Start.beginning(), (sequence, timeNs, sessionId, buffer, offset, length) ->
+                read.add(buffer.getStringWithoutLengthUtf8(offset, length))))
         {
             while (read.size() < lines.size())
             {

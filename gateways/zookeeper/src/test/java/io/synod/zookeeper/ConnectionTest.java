@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import io.synod.protocol.ConfigException;
-import io.synod.simulation.PartialLog;
+import io.synod.testkit.PartialLog;
 import io.synod.tree.Acl;
 import io.synod.tree.NodeChange;
 import io.synod.tree.RecordReader;

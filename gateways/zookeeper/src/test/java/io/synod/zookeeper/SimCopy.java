@@ -12,7 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.Consistency;
 import io.synod.ReplicatedStateMachine;
-import io.synod.simulation.PartialLog;
+import io.synod.testkit.PartialLog;
 import io.synod.tree.RecordWriter;
 import io.synod.tree.TreeCopy;
 import io.synod.tree.TreeFollower;

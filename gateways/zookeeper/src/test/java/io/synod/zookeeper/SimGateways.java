@@ -8,7 +8,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-import io.synod.simulation.PartialLog;
+import io.synod.testkit.PartialLog;
 import io.synod.tree.RecordReader;
 import io.synod.tree.RecordWriter;
 import io.synod.tree.TreeMachine;

@@ -7,7 +7,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 
 import io.synod.UnknownOutcomeException;
-import io.synod.simulation.PartialLog;
+import io.synod.testkit.PartialLog;
 
 /**
  * Sends the commands of a gateway, in one session of the log after the other. When a session ends, what it has sent and

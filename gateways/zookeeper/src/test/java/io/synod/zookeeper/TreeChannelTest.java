@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import org.junit.jupiter.api.Test;
 
-import io.synod.simulation.PartialLog;
+import io.synod.testkit.PartialLog;
 import io.synod.tree.Applied;
 import io.synod.tree.RecordWriter;
 import io.synod.tree.TreeMachine;

@@ -136,11 +136,10 @@ final class LogSource<T> extends Source<Message<T>>
     }
 
     @Override
-    @SuppressWarnings("deprecation") // An application's older OrderedLog would ignore the position of a Start.
     void seek(final int partition, final LogPosition position)
     {
         close();
-        subscription = log.subscribe(position, handler);
+        subscription = log.subscribe(Start.position(position), handler);
         nextSequence = position.nextSequence();
     }
 

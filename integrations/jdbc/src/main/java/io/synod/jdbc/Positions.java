@@ -52,7 +52,7 @@ final class Positions
     /** Returns the oldest retained sequence of a log that is not empty; 1 if the cluster does not respond in time. */
     static long oldestIn(final OrderedLog log) throws InterruptedException
     {
-        try (Subscription first = log.subscribe(1, IGNORE))
+        try (Subscription first = log.subscribe(Start.beginning(), IGNORE))
         {
             first.returnOnSkip();
             first.poll(1, TIMEOUT);
@@ -85,8 +85,9 @@ final class Positions
         if (sequence > 1)
         {
             // A filter may hide the previous record.
-            try (Subscription previous = log.subscribe(sequence - 1, (found, timeNs, sessionId, buffer, at, length) ->
-                time.set(found == sequence - 1 ? timeNs : LogPosition.UNKNOWN_TIME)))
+            try (Subscription previous =
+                log.subscribe(Start.sequence(sequence - 1), (found, timeNs, sessionId, buffer, at, length) ->
+                    time.set(found == sequence - 1 ? timeNs : LogPosition.UNKNOWN_TIME)))
             {
                 previous.returnOnSkip();
                 previous.poll(1, TIMEOUT);

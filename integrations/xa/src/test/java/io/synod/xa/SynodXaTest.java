@@ -52,6 +52,7 @@ import io.synod.LogOptions;
 import io.synod.LogPosition;
 import io.synod.OrderedLog;
 import io.synod.PositionException;
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.branches.BranchKeys;
 import io.synod.branches.BranchTable;
@@ -518,8 +519,9 @@ class SynodXaTest
         events.append("end".getBytes(UTF_8)).get();
         expected.add("end");
         final List<String> seen = new ArrayList<>();
-        try (Subscription subscription = events.subscribe(1, (sequence, timeNs, session, buffer, offset, length) ->
-            seen.add(buffer.getStringWithoutLengthUtf8(offset, length))))
+        try (Subscription subscription =
+            events.subscribe(Start.beginning(), (sequence, timeNs, session, buffer, offset, length) ->
+                seen.add(buffer.getStringWithoutLengthUtf8(offset, length))))
         {
             Await.until(() -> subscription.poll(1000) >= 0 && seen.contains("end"), () -> seen);
         }

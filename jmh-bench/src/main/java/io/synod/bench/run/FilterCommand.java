@@ -15,6 +15,7 @@ import picocli.CommandLine.Option;
 import io.synod.Append;
 import io.synod.CommandHandler;
 import io.synod.OrderedLog;
+import io.synod.Start;
 import io.synod.Subscription;
 
 import static io.synod.bench.run.Text.header;
@@ -81,7 +82,7 @@ final class FilterCommand extends ClusterScenario
         final CommandHandler counter = (sequence, timeNs, sessionId, buffer, offset, length) -> delivered[0]++;
         final long bytesBefore = sentBytes();
         final long startNs = System.nanoTime();
-        try (Subscription reader = log.subscribe(1, counter))
+        try (Subscription reader = log.subscribe(Start.beginning(), counter))
         {
             while (reader.nextSequence() <= commands)
             {

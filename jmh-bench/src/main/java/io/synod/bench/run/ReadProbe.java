@@ -90,7 +90,7 @@ final class ReadProbe implements CommandHandler
         {
             case LISTENER -> reader.listen(Start.sequence(1), this);
             case NAMED_LISTENER -> reader.listen("bench-" + last, Start.sequence(1), this);
-            case SPINNING_POLL, BLOCKING_POLL -> poll(reader.subscribe(1, this));
+            case SPINNING_POLL, BLOCKING_POLL -> poll(reader.subscribe(Start.beginning(), this));
         };
         try (reading)
         {

@@ -13,6 +13,7 @@ import org.agrona.concurrent.YieldingIdleStrategy;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.bench.load.Child;
 import io.synod.bench.synod.SynodContender;
@@ -61,7 +62,7 @@ final class SubscribersCommand extends LoadedScenario
     private void measure(final SynodClient client) throws Exception
     {
         final long first = counter(leader, DECIDED) + 1;
-        final List<Subscription> subscriptions = Stream.generate(() -> client.subscribe(first,
+        final List<Subscription> subscriptions = Stream.generate(() -> client.subscribe(Start.sequence(first),
             (sequence, timeNs, sessionId, buffer, offset, length) ->
                 lagsNs.recordValue(Math.max(0, clock.nanoTime() - timeNs)))).limit(count).toList();
         writer.letRunUntil("all subscriptions are served", Child.TIMEOUT, Duration.ZERO, () ->

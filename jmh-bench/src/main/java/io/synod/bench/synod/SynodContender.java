@@ -18,6 +18,7 @@ import io.synod.bench.system.Contender;
 import io.synod.bench.system.Member;
 import io.synod.bench.system.Subscribers;
 import io.synod.node.ClientConfig;
+import io.synod.node.NodeBuilder;
 import io.synod.node.NodeSetup;
 import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
@@ -82,11 +83,11 @@ public class SynodContender implements Contender
     }
 
     /** Starts a node with the options of a setup. The state machine may be null. */
-    @SuppressWarnings("deprecation") // With --older, this runs on 0.2.0, which has no builder for a NodeSetup.
     public static SynodNode launch(
         final ClusterSetup setup, final int memberId, final ReplicatedStateMachine machine)
     {
-        return SynodNode.launch(NodeSetup.load(memberProperties(setup, memberId)), machine);
+        final NodeBuilder builder = SynodNode.builder(NodeSetup.load(memberProperties(setup, memberId)));
+        return (machine == null ? builder : builder.stateMachine(machine)).start();
     }
 
     @Override

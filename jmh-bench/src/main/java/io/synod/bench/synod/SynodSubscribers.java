@@ -8,6 +8,7 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingIdleStrategy;
 
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.bench.system.Subscribers;
 import io.synod.node.SynodClient;
@@ -24,7 +25,7 @@ final class SynodSubscribers implements Subscribers
     SynodSubscribers(final SynodClient client, final long firstNumber, final List<? extends Handler> handlers)
     {
         this.client = client;
-        subscriptions = handlers.stream().map(handler -> client.subscribe(firstNumber + 1,
+        subscriptions = handlers.stream().map(handler -> client.subscribe(Start.sequence(firstNumber + 1),
             (sequence, timeNs, sessionId, buffer, offset, length) -> handler.onCommand(buffer, offset)))
             .toArray(Subscription[]::new);
     }

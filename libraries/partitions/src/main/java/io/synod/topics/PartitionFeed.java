@@ -445,19 +445,20 @@ final class PartitionFeed implements RecordSink
         @Override
         public Subscription subscribe(final long sequence, final CommandHandler handler)
         {
-            return reports.watch(log.subscribe(sequence, unwrapped(handler)));
+            return reports.watch(log.subscribe(Start.sequence(sequence), unwrapped(handler)));
         }
 
         @Override
-        @SuppressWarnings("deprecation") // An application's older OrderedLog would ignore the position of a Start.
         public Subscription resume(final long sequence, final CommandHandler handler)
         {
             if (sequence != start.sequence())
             {
-                return reports.watch(log.subscribe(assignment.offset().position(), unwrapped(handler)));
+                return reports.watch(
+                    log.subscribe(Start.position(assignment.offset().position()), unwrapped(handler)));
             }
             return isStartChecked ?
-                reports.watch(log.subscribe(start.position(), unwrapped(handler))) : subscribe(sequence, handler);
+                reports.watch(log.subscribe(Start.position(start.position()), unwrapped(handler))) :
+                subscribe(sequence, handler);
         }
 
         private CommandHandler unwrapped(final CommandHandler handler)

@@ -20,6 +20,7 @@ import io.synod.LogProducer;
 import io.synod.LogTruncatedException;
 import io.synod.OrderedLog;
 import io.synod.ProducerOptions;
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
@@ -184,7 +185,7 @@ final class PartitionProducers
                 records.add(RecordFormat.decode(bytes, offset, length));
             }
         };
-        try (Subscription reader = log.subscribe(sequence, handler))
+        try (Subscription reader = log.subscribe(Start.sequence(sequence), handler))
         {
             if (reader.poll(1, Duration.ofSeconds(Futures.TIMEOUT_S)) == 0)
             {

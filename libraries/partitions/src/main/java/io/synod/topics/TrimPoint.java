@@ -89,7 +89,7 @@ final class TrimPoint implements CommandHandler
     {
         final MutableLong lastNs = new MutableLong();
         final CommandHandler onLast = (sequence, timeNs, sessionId, buffer, offset, length) -> lastNs.set(timeNs);
-        try (Subscription last = log.subscribe(wanted - 1, onLast))
+        try (Subscription last = log.subscribe(Start.sequence(wanted - 1), onLast))
         {
             poll(last, 1);
         }
@@ -101,7 +101,7 @@ final class TrimPoint implements CommandHandler
 
     private void scan(final OrderedLog log, final long from, final long end)
     {
-        try (Subscription subscription = log.subscribe(from, this))
+        try (Subscription subscription = log.subscribe(Start.sequence(from), this))
         {
             while (subscription.nextSequence() < end &&
                 (scannedBytes < SCAN_BYTES || unfinished.lowerKey(first) != null))

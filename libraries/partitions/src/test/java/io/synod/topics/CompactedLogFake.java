@@ -12,16 +12,16 @@ import java.util.concurrent.TimeUnit;
 
 import org.agrona.concurrent.UnsafeBuffer;
 
-import io.synod.Appender;
 import io.synod.CommandHandler;
 import io.synod.Consistency;
 import io.synod.LogOptions;
 import io.synod.LogTruncatedException;
-import io.synod.OrderedLog;
 import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.messaging.codec.FieldReader;
 import io.synod.spi.EmptyRunHandler;
+import io.synod.spi.UnnamedSubscription;
+import io.synod.testkit.PartialLog;
 import io.synod.topics.compaction.CompactedMachine;
 import io.synod.topics.compaction.CompactedStatus;
 import io.synod.topics.format.RecordFormat;
@@ -29,7 +29,7 @@ import io.synod.topics.format.RecordFormat;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A compacted partition without threads: a journal that the test truncates, and the real state machine. */
-final class CompactedLogFake implements OrderedLog
+final class CompactedLogFake extends PartialLog
 {
     @SuppressWarnings("ArrayRecordComponent")
     private record Entry(long timeNs, byte[] bytes)
@@ -114,13 +114,13 @@ final class CompactedLogFake implements OrderedLog
     @Override
     public Subscription subscribe(final Start start, final CommandHandler handler)
     {
-        return start.position().isPresent() ? OrderedLog.super.subscribe(start, handler) : subscribe(1, handler);
+        return start.position().isPresent() ? super.subscribe(start, handler) : subscribe(1, handler);
     }
 
     @Override
     public Subscription subscribe(final long fromSequence, final CommandHandler handler)
     {
-        return new Subscription()
+        return new UnnamedSubscription()
         {
             private long next = fromSequence;
 
@@ -192,12 +192,6 @@ final class CompactedLogFake implements OrderedLog
     {
         add(List.of(command));
         return CompletableFuture.completedFuture(end() - 1);
-    }
-
-    @Override
-    public Appender newAppender()
-    {
-        throw new UnsupportedOperationException();
     }
 
     @Override

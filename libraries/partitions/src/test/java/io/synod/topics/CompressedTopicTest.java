@@ -73,7 +73,7 @@ class CompressedTopicTest
     private static int lengthAt(final Topic topic, final long sequence) throws InterruptedException
     {
         final int[] found = {-1};
-        try (Subscription raw = topic.partitionLog(0).subscribe(sequence,
+        try (Subscription raw = topic.partitionLog(0).subscribe(Start.sequence(sequence),
             (read, timeNs, session, buffer, offset, length) -> found[0] = length))
         {
             while (found[0] < 0)

@@ -21,6 +21,7 @@ import io.synod.Codec;
 import io.synod.LogOptions;
 import io.synod.LogProducer;
 import io.synod.LogTruncatedException;
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
@@ -190,7 +191,7 @@ class NumberedProducerTest
             while (true)
             {
                 topic.producer(Codec.bytes()).send(null, new byte[500_000]).get();
-                try (Subscription reader = topic.partitionLog(0).subscribe(1, Topic::ignore))
+                try (Subscription reader = topic.partitionLog(0).subscribe(Start.beginning(), Topic::ignore))
                 {
                     reader.poll(1, Duration.ofSeconds(1));
                 }

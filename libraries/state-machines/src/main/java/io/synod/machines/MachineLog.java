@@ -21,6 +21,7 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.machines.refusal.NoMachine;
 import io.synod.spi.CommandTracker;
+import io.synod.spi.PositionChecks;
 
 /**
  * A client's view of the log for one of several {@link StateMachines}. It prefixes each command and query with the
@@ -70,17 +71,7 @@ public final class MachineLog extends ForwardingLog
         return new MachineQuerier(log.newQuerier(), name);
     }
 
-    /**
-     * Reads the commands for this state machine. Other commands are skipped, so the sequences have gaps. The count that
-     * {@link Subscription#poll} returns includes skipped commands.
-     */
-    @Override
-    public Subscription subscribe(final long fromSequence, final CommandHandler handler)
-    {
-        return log.subscribe(fromSequence, onlyOwn(handler));
-    }
-
-    /** Filters like {@link #subscribe(long, CommandHandler)}. All state machines share the subscription names. */
+    /** Filters like {@link #subscribe(Start, CommandHandler)}. All state machines share the subscription names. */
     @Override
     public Subscription subscribe(
         final String subscriptionName, final long fromSequence, final CommandHandler handler)
@@ -88,16 +79,19 @@ public final class MachineLog extends ForwardingLog
         return log.subscribe(subscriptionName, fromSequence, onlyOwn(handler));
     }
 
-    /** Filters like {@link #subscribe(long, CommandHandler)}. */
+    /**
+     * Reads the commands for this state machine. Other commands are skipped, so the sequences have gaps. The count that
+     * {@link Subscription#poll} returns includes skipped commands.
+     */
     @Override
-    @SuppressWarnings("deprecation") // Checks a position against this view, so that it rejects those of other views.
     public Subscription subscribe(final Start start, final CommandHandler handler)
     {
+        // Checks a position against this view, so that it rejects the positions of other views.
         return start.position().isPresent() ?
-            subscribe(start.position().get(), handler) : log.subscribe(start, onlyOwn(handler));
+            PositionChecks.subscribe(this, start.position().get(), handler) : log.subscribe(start, onlyOwn(handler));
     }
 
-    /** Filters like {@link #subscribe(long, CommandHandler)}. */
+    /** Filters like {@link #subscribe(Start, CommandHandler)}. */
     @Override
     public Subscription subscribe(final String subscriptionName, final Start start, final CommandHandler handler)
     {

@@ -320,13 +320,6 @@ public final class Store implements AutoCloseable
         return leases.begin(ttl);
     }
 
-    /** @deprecated renamed to {@link #newLease}. */
-    @Deprecated
-    public CompletableFuture<HeldLease> lease(final Duration ttl)
-    {
-        return newLease(ttl);
-    }
-
     /**
      * Gives access to any lease of the cluster by its id. This is meant for servers, such as gateways, whose clients
      * hold leases. Other applications use {@link #newLease}.
@@ -353,13 +346,6 @@ public final class Store implements AutoCloseable
         return leases.shared();
     }
 
-    /** @deprecated renamed to {@link #sharedLease}. */
-    @Deprecated
-    public CompletableFuture<HeldLease> lease()
-    {
-        return sharedLease();
-    }
-
     /**
      * Sets the time to live of the {@linkplain #sharedLease shared lease}: if this process dies, others wait that long
      * for its locks. The default is 10 seconds. Call this before you use the first recipe; an existing lease does not
@@ -374,24 +360,10 @@ public final class Store implements AutoCloseable
         return this;
     }
 
-    /** @deprecated renamed to {@link #sharedLeaseTtl(Duration)}. */
-    @Deprecated
-    public Store leaseFor(final Duration ttl)
-    {
-        return sharedLeaseTtl(ttl);
-    }
-
     /** The time to live of the {@linkplain #sharedLease shared lease}. */
     public Duration sharedLeaseTtl()
     {
         return leases.sharedTtl();
-    }
-
-    /** @deprecated renamed to {@link #sharedLeaseTtl()}. */
-    @Deprecated
-    public Duration leaseTime()
-    {
-        return sharedLeaseTtl();
     }
 
     /**

@@ -9,7 +9,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.Consistency;
 import io.synod.ReplicatedStateMachine;
 import io.synod.StateLimit;
-import io.synod.simulation.PartialLog;
+import io.synod.testkit.PartialLog;
 
 /** A state machine in this thread, which answers at once. Nobody holds back queries here, and no timer goes off. */
 public final class DirectLog extends PartialLog

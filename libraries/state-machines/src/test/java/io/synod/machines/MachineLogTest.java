@@ -162,8 +162,9 @@ class MachineLogTest
     private static List<String> read(final OrderedLog log, final int count)
     {
         final List<String> read = new ArrayList<>();
-        try (Subscription subscription = log.subscribe(1, (sequence, timeNs, sessionId, buffer, offset, length) ->
-            read.add(sequence + ": " + (buffer.capacity() - offset) + " bytes")))
+        try (Subscription subscription =
+            log.subscribe(Start.beginning(), (sequence, timeNs, sessionId, buffer, offset, length) ->
+                read.add(sequence + ": " + (buffer.capacity() - offset) + " bytes")))
         {
             await(() -> subscription.poll(10) >= 0 && read.size() >= count);
         }

@@ -8,17 +8,18 @@ import java.util.concurrent.TimeUnit;
 import io.synod.Appender;
 import io.synod.CommandHandler;
 import io.synod.Consistency;
-import io.synod.OrderedLog;
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.UnknownOutcomeException;
 import io.synod.simulation.ProgramHost;
+import io.synod.testkit.PartialLog;
 
 /**
  * The log of a simulated process whose way to the cluster fails when the process says so: answers come later and later,
  * then nothing gets through to the cluster, and after some seconds all is well again. So the last renewals of a lease
  * are known late, and others get what the process has had as soon as the cluster may give it to them.
  */
-final class FadingLog implements OrderedLog
+final class FadingLog extends PartialLog
 {
     private static final long MS = 1_000_000L;
     private static final long MAX_LATE_NS = 1_200 * MS;
@@ -140,7 +141,7 @@ final class FadingLog implements OrderedLog
     @Override
     public Subscription subscribe(final long fromSequence, final CommandHandler handler)
     {
-        return host.log().subscribe(fromSequence, handler);
+        return host.log().subscribe(Start.sequence(fromSequence), handler);
     }
 
     @Override

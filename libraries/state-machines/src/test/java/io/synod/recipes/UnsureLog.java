@@ -12,11 +12,13 @@ import io.synod.Appender;
 import io.synod.CommandHandler;
 import io.synod.Consistency;
 import io.synod.OrderedLog;
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.UnknownOutcomeException;
+import io.synod.testkit.PartialLog;
 
 /** A log whose session ends, and whose queries wait, when a test says so. */
-final class UnsureLog implements OrderedLog
+final class UnsureLog extends PartialLog
 {
     /** What is lost with the session, so that its outcome is unknown. */
     enum Loss
@@ -168,7 +170,7 @@ final class UnsureLog implements OrderedLog
     @Override
     public Subscription subscribe(final long fromSequence, final CommandHandler handler)
     {
-        return log.subscribe(fromSequence, handler);
+        return log.subscribe(Start.sequence(fromSequence), handler);
     }
 
     @Override

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.OrderedLog;
+import io.synod.Start;
 import io.synod.machines.MachineLog;
 import io.synod.machines.StateMachines;
 import io.synod.node.ClientConfig;
@@ -142,7 +143,8 @@ class ConfinedClientTest
     private static void assertIsKeptFromTheLog(final OrderedLog log)
     {
         assertThrows(ConfigException.class, log::newAppender);
-        final ConfigException refusal = assertThrows(ConfigException.class, () -> log.subscribe(1, null));
+        final ConfigException refusal =
+            assertThrows(ConfigException.class, () -> log.subscribe(Start.beginning(), null));
         assertTrue(refusal.getMessage().contains("with the prefix 'billing/', not the log"), refusal::getMessage);
     }
 }

@@ -24,7 +24,7 @@ import io.synod.Caller;
 import io.synod.Consistency;
 import io.synod.ReplicatedStateMachine;
 import io.synod.machines.DirectLog;
-import io.synod.simulation.PartialLog;
+import io.synod.testkit.PartialLog;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import io.synod.Consistency;
-import io.synod.simulation.PartialLog;
+import io.synod.testkit.PartialLog;
 import io.synod.tree.TreeDriver.Client;
 import io.synod.tree.TreeOp.Lifetime;
 

@@ -8,6 +8,7 @@ import io.synod.CommandHandler;
 import io.synod.LogProducer;
 import io.synod.OrderedLog;
 import io.synod.ProducerOptions;
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.client.AdminRequests;
 import io.synod.client.Members;
@@ -170,7 +171,7 @@ public sealed class LogAccess permits NamedLogAccess
         party().requireLog(Right.READ);
         return connector.register(new NamedSubscription(connectHandle(), connector.owner.times(), name,
             fromSequence, filter == null ? SubjectFilter.NO_FILTER_ID : filter.id(),
-            from -> log.subscribe(from, handler),
+            from -> log.subscribe(Start.sequence(from), handler),
             localMember() == AdminRequests.ALL ? null :
                 from -> sourcesFor(filter).subscribe(from, handler, closed -> {}),
             connector::remove, connector.owner.fault()));

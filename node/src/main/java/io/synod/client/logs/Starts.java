@@ -47,7 +47,7 @@ public record Starts(OrderedLog log, Supplier<RemoteClient> clients, int memberI
         }
         if (start.kind() == Start.Kind.NOW)
         {
-            return log.subscribe(sequence, handler);
+            return log.subscribe(Start.sequence(sequence), handler);
         }
         final Start from = sequence == 1 ? Start.oldest() : Start.sequence(sequence);
         return new FromTime(timeNs(start), handler, filter -> log.subscribe(from, filter));

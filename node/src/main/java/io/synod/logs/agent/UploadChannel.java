@@ -11,6 +11,7 @@ import java.util.function.BooleanSupplier;
 import org.agrona.ExpandableArrayBuffer;
 
 import io.synod.OrderedLog;
+import io.synod.Start;
 import io.synod.Subscription;
 
 /**
@@ -36,7 +37,7 @@ final class UploadChannel implements ReadableByteChannel
     {
         this.isCancelled = isCancelled;
         remaining = length;
-        subscription = upload.subscribe(1, (sequence, timeNs, sessionId, buffer, offset, bytes) ->
+        subscription = upload.subscribe(Start.beginning(), (sequence, timeNs, sessionId, buffer, offset, bytes) ->
         {
             received.putBytes(limit, buffer, offset, bytes);
             limit += bytes;

@@ -428,13 +428,6 @@ public final class Simulation<M extends ReplicatedStateMachine>
         return trial.fails(null) ? Optional.of(trial.failure()) : Optional.empty();
     }
 
-    /** @deprecated use {@link #findFailure}, which never returns null. */
-    @Deprecated
-    public String failureOf(final long seed)
-    {
-        return findFailure(seed).orElse(null);
-    }
-
     private int commandsOfEach()
     {
         final int clients = ClientGroup.size(submitters) + ClientGroup.size(askers);

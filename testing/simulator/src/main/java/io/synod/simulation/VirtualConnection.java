@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulation;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -14,12 +15,13 @@ import io.synod.Codec;
 import io.synod.CommandHandler;
 import io.synod.Consistency;
 import io.synod.ErrorPolicy;
-import io.synod.FromPosition;
 import io.synod.Listener;
-import io.synod.LogPosition;
+import io.synod.LogProducer;
 import io.synod.LogTruncatedException;
 import io.synod.Message;
 import io.synod.OrderedLog;
+import io.synod.ProducerOptions;
+import io.synod.Querier;
 import io.synod.ReplicatedStateMachine;
 import io.synod.Start;
 import io.synod.Subscription;
@@ -200,15 +202,6 @@ final class VirtualConnection implements OrderedLog
         return inlet.isOwnSession().test(sessionId);
     }
 
-    @SuppressWarnings("deprecation") // Start.position leads here.
-    @Override
-    public Subscription subscribe(final LogPosition position, final CommandHandler handler)
-    {
-        return new FromPosition(
-            filter == null ? this : new VirtualConnection(sender, filter.from(position.nextSequence())),
-            position, handler);
-    }
-
     @Override
     public CompletableFuture<byte[]> submitAsync(final byte[] command)
     {
@@ -228,11 +221,17 @@ final class VirtualConnection implements OrderedLog
     }
 
     @Override
-    public Subscription subscribe(final long fromSequence, final CommandHandler handler)
+    public Subscription subscribe(final Start start, final CommandHandler handler)
     {
-        final Subscription subscription = log.subscribe(process, fromSequence, filter, handler);
-        process.onKill(subscription::close);
-        return new WaitingSubscription(subscription, handlerQuery);
+        // The check of a position needs the command before it, whatever its subject.
+        final OrderedLog view = filter != null && start.position().isPresent() ?
+            new VirtualConnection(sender, filter.from(start.sequence())) : this;
+        return start.subscribeTo(view, handler, sequence ->
+        {
+            final Subscription subscription = log.subscribe(process, sequence, filter, handler);
+            process.onKill(subscription::close);
+            return new WaitingSubscription(subscription, handlerQuery);
+        });
     }
 
     @Override
@@ -267,6 +266,48 @@ final class VirtualConnection implements OrderedLog
         world.after(world.delayNs(), () -> log.findEnd(end));
         return process.executor.<Boolean>newFuture().completeAsync(() -> true, Runnable::run)
             .thenCompose(begun -> end.whenCompleteAsync((sequence, thrown) -> {}, process.executor));
+    }
+
+    @Override
+    public Appender newSubmitter()
+    {
+        throw new UnsupportedOperationException("a simulated log has no appenders: use submit");
+    }
+
+    @Override
+    public Querier newQuerier()
+    {
+        throw new UnsupportedOperationException("a simulated log has no queriers: use query");
+    }
+
+    @Override
+    public Subscription subscribe(final String name, final Start start, final CommandHandler handler)
+    {
+        throw new UnsupportedOperationException("a simulated log has no named subscriptions");
+    }
+
+    @Override
+    public Subscription subscribe(final String name, final long fromSequence, final CommandHandler handler)
+    {
+        throw new UnsupportedOperationException("a simulated log has no named subscriptions");
+    }
+
+    @Override
+    public CompletableFuture<Long> appendAll(final List<byte[]> commands)
+    {
+        throw new UnsupportedOperationException("a simulated log has no appendAll: use publish");
+    }
+
+    @Override
+    public CompletableFuture<Long> appendAllAsync(final List<byte[]> commands)
+    {
+        throw new UnsupportedOperationException("a simulated log has no appendAllAsync: use publishAsync");
+    }
+
+    @Override
+    public CompletableFuture<LogProducer> openProducer(final String name, final ProducerOptions options)
+    {
+        throw new UnsupportedOperationException("a simulated log has no producers");
     }
 
     @Override

@@ -12,10 +12,14 @@ import java.util.concurrent.CompletableFuture;
 
 import org.agrona.concurrent.NanoClock;
 
+import io.synod.LogDescription;
 import io.synod.LogInfo;
 import io.synod.LogOptions;
+import io.synod.LogSurvivors;
 import io.synod.NamedLogs;
 import io.synod.OrderedLog;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
 import io.synod.simulator.environment.SimExecutor;
 import io.synod.spi.ExistingLogs;
 
@@ -178,5 +182,29 @@ abstract class VirtualProcess implements SimExecutor.Owner, NamedLogs
     public String toString()
     {
         return name;
+    }
+
+    @Override
+    public CompletableFuture<LogSurvivors> findSurvivors(final String name)
+    {
+        return unsupported("recovered");
+    }
+
+    @Override
+    public CompletableFuture<LogInfo> recover(final String name, final int survivor)
+    {
+        return unsupported("recovered");
+    }
+
+    @Override
+    public CompletableFuture<List<LogDescription>> describeAll(final String prefix)
+    {
+        return unsupported("described");
+    }
+
+    private static <T> CompletableFuture<T> unsupported(final String action)
+    {
+        return CompletableFuture.failedFuture(
+            new SynodException(Reason.UNSUPPORTED, "only the logs of a real cluster can be " + action));
     }
 }

@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 
 import io.synod.ReadMark;
 import io.synod.Subscription;
+import io.synod.spi.UnnamedSubscription;
 
 /**
  * Lets a subscription's handler wait for the result of a query to the subscribed log, as a {@link
@@ -14,7 +15,7 @@ import io.synod.Subscription;
  * exception, which ends the poll. Once the result has arrived, a later poll delivers the same command again. The
  * handler then repeats its query, and gets the result at once.
  */
-final class WaitingSubscription implements Subscription
+final class WaitingSubscription implements UnnamedSubscription
 {
     private final Subscription subscription;
     private final Query query;

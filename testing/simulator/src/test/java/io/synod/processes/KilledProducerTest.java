@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.LogProducer;
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.node.SynodClient;
 import io.synod.testkit.JavaProcess;
@@ -62,8 +63,9 @@ final class KilledProducerTest
         final MutableLong read = new MutableLong();
         try (ProcessCluster cluster = ProcessCluster.of(() -> (command, reply) -> {}).start();
             SynodClient client = cluster.newClient();
-            Subscription subscription = client.subscribe(1, (sequence, timeNs, sessionId, buffer, offset, length) ->
-                assertEquals(read.incrementAndGet(), buffer.getLong(offset))))
+            Subscription subscription =
+                client.subscribe(Start.beginning(), (sequence, timeNs, sessionId, buffer, offset, length) ->
+                    assertEquals(read.incrementAndGet(), buffer.getLong(offset))))
         {
             child.start(JavaProcess.small(List.of(), KilledProducerTest.class, cluster.members()));
             while (read.get() < 5 * RESENT)

@@ -75,8 +75,9 @@ class LogsSimulationTest
     {
         return Simulation.ofLogs().log(name, LogOptions.defaults().withReplicas(replicas))
             .atStart(host -> host.logs().log(name).appendAsync(new byte[]{7}))
-            .atEnd(host -> pollOne(host, host.logs().log(name).subscribe(1, (sequence, time, session, buffer, at, n) ->
-                read.add(name + " has " + buffer.getByte(at) + " at " + sequence)))
+            .atEnd(host -> pollOne(host,
+                host.logs().log(name).subscribe(Start.beginning(), (sequence, time, session, buffer, at, n) ->
+                    read.add(name + " has " + buffer.getByte(at) + " at " + sequence)))
                 .thenCompose(polled -> host.logs().log(name).endSequence())
                 .thenAccept(end -> read.add(name + " ends at " + end)));
     }

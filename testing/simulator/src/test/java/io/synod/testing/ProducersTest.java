@@ -19,6 +19,7 @@ import io.synod.LogOptions;
 import io.synod.LogProducer;
 import io.synod.OrderedLog;
 import io.synod.ProducerOptions;
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
@@ -70,8 +71,9 @@ final class ProducersTest
     {
         final long end = log.endSequence().get();
         final List<String> read = new ArrayList<>();
-        try (Subscription subscription = log.subscribe(first, (sequence, timeNs, sessionId, buffer, offset, length) ->
-            read.add(buffer.getStringWithoutLengthAscii(offset, length))))
+        try (Subscription subscription =
+            log.subscribe(Start.sequence(first), (sequence, timeNs, sessionId, buffer, offset, length) ->
+                read.add(buffer.getStringWithoutLengthAscii(offset, length))))
         {
             while (first + read.size() < end)
             {

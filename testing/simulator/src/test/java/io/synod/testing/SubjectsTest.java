@@ -136,7 +136,8 @@ class SubjectsTest
         final List<String> read = new ArrayList<>();
         final long next = client.endSequence().get();
         final CommandHandler handler = TEXT.handler(each -> read.add(each.subject() + each.value().length()));
-        try (Subscription one = client.subscribe(next, handler); Subscription two = client.subscribe(next, handler))
+        try (Subscription one = client.subscribe(Start.sequence(next), handler); Subscription two =
+            client.subscribe(Start.sequence(next), handler))
         {
             publish(client, "short", "1");
             publish(client, "long", "x".repeat(1_000_000));
@@ -377,7 +378,8 @@ class SubjectsTest
         boolean isTruncated = false;
         while (!isTruncated)
         {
-            try (Subscription probe = log.subscribe(1, (sequence, timeNs, session, buffer, offset, length) -> {}))
+            try (Subscription probe =
+                log.subscribe(Start.beginning(), (sequence, timeNs, session, buffer, offset, length) -> {}))
             {
                 probe.poll(1, PATIENCE);
                 probe.poll(1, Duration.ofMillis(200));

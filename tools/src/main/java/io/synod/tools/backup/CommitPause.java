@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 
 import io.synod.LogOptions;
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.topics.transactional.TransactionKeys;
@@ -66,7 +67,7 @@ final class CommitPause implements AutoCloseable
         final long askedNs = System.nanoTime();
         final AtomicLong lastNs = new AtomicLong();
         try (Subscription last = store.log().subscribe(
-            Math.max(1, store.log().endSequence().get(lengthNs, TimeUnit.NANOSECONDS) - 1),
+            Start.sequence(Math.max(1, store.log().endSequence().get(lengthNs, TimeUnit.NANOSECONDS) - 1)),
             (sequence, timeNs, sessionId, buffer, offset, length) -> lastNs.set(timeNs)))
         {
             while (lastNs.get() == 0 && System.nanoTime() - askedNs < lengthNs)

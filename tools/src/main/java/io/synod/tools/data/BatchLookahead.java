@@ -11,6 +11,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.CommandHandler;
 import io.synod.OrderedLog;
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.tools.cli.CommandText;
 import io.synod.topics.format.PartitionDecoder;
@@ -72,7 +73,7 @@ final class BatchLookahead implements CommandHandler
             if (ahead == null || ahead.nextSequence() != wanted)
             {
                 CloseHelper.close(ahead);
-                ahead = log.subscribe(wanted, this::onAhead);
+                ahead = log.subscribe(Start.sequence(wanted), this::onAhead);
             }
         }
     }

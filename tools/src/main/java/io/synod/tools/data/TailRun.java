@@ -95,7 +95,7 @@ final class TailRun
         long from = Math.max(1, fromSequence);
         while (true)
         {
-            try (Subscription subscription = log.subscribe(from, printer))
+            try (Subscription subscription = log.subscribe(Start.sequence(from), printer))
             {
                 return print(subscription, limit, endSequence);
             }

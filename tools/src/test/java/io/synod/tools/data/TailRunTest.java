@@ -5,7 +5,6 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
@@ -13,12 +12,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-import io.synod.Appender;
 import io.synod.CommandHandler;
 import io.synod.LogTruncatedException;
-import io.synod.OrderedLog;
 import io.synod.Start;
 import io.synod.Subscription;
+import io.synod.spi.UnnamedSubscription;
+import io.synod.testkit.PartialLog;
 import io.synod.tools.cli.Exit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -34,7 +33,7 @@ final class TailRunTest
     private final Log log = new Log();
 
     /** A log in memory. */
-    private static final class Log implements OrderedLog
+    private static final class Log extends PartialLog
     {
         private long first = 1;
         /** The log is truncated when this command was read. */
@@ -43,18 +42,6 @@ final class TailRunTest
         private int stride = 1;
         private final Semaphore lookups = new Semaphore(0);
         private Reader named;
-
-        @Override
-        public Appender newAppender()
-        {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public CompletableFuture<Long> append(final byte[] command)
-        {
-            throw new UnsupportedOperationException();
-        }
 
         @Override
         public Subscription subscribe(final Start start, final CommandHandler handler)
@@ -84,7 +71,7 @@ final class TailRunTest
     }
 
     /** Hands over one command in each poll. */
-    private static final class Reader implements Subscription
+    private static final class Reader implements UnnamedSubscription
     {
         private final Log log;
         private final CommandHandler handler;

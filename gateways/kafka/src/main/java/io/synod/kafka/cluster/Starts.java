@@ -12,6 +12,7 @@ import java.util.function.Function;
 import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.NamedLogs;
+import io.synod.Start;
 import io.synod.kafka.protocol.Futures;
 import io.synod.spi.PartitionMarks;
 import io.synod.support.Daemon;
@@ -100,6 +101,8 @@ public final class Starts
     {
         return Futures.attempt(() -> logs.logAsync(log.name())).thenCompose(open -> open.endSequence()
             .orTimeout(LEADER_SECONDS, TimeUnit.SECONDS)
-            .thenApplyAsync(end -> LeadingParts.read(open::subscribe, from, end, lookaheadBytes), threads));
+            .thenApplyAsync(end -> LeadingParts.read(
+                (sequence, handler) -> open.subscribe(Start.sequence(sequence), handler), from, end, lookaheadBytes),
+                threads));
     }
 }

@@ -9,6 +9,7 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 import io.synod.CommandHandler;
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.journal.StorageFault;
@@ -16,6 +17,7 @@ import io.synod.kafka.cluster.Partition;
 import io.synod.spi.JournalSubscription;
 import io.synod.spi.LocalJournal;
 import io.synod.spi.LocalReplica;
+import io.synod.spi.UnnamedSubscription;
 import io.synod.topics.format.TopicLogs;
 
 /**
@@ -24,7 +26,7 @@ import io.synod.topics.format.TopicLogs;
  * reports failures, because another replica may have what this one lacks. Unlike with other subscriptions, only the
  * polling thread may close it.
  */
-final class PartitionSubscription implements Subscription
+final class PartitionSubscription implements UnnamedSubscription
 {
     /** How long the replica may lag or have no leader. An election is usually over by then. */
     static final long MAX_LAG_NS = TimeUnit.SECONDS.toNanos(1);
@@ -71,7 +73,8 @@ final class PartitionSubscription implements Subscription
         // The target of an atomic appender needs the reader of its machine kind, which may block on a query.
         return new PartitionSubscription(
             TopicLogs.hasPlainCommands(partition.info().options()) ? journal.orElse(null) : null,
-            from -> partition.log().subscribe(from, handler), fromSequence, handler, SystemNanoClock.INSTANCE);
+            from -> partition.log().subscribe(Start.sequence(from), handler), fromSequence, handler,
+                SystemNanoClock.INSTANCE);
     }
 
     private boolean openLocal(final long sequence)

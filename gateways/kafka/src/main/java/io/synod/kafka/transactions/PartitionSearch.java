@@ -14,6 +14,7 @@ import io.synod.Consistency;
 import io.synod.LogInfo;
 import io.synod.LogTruncatedException;
 import io.synod.OrderedLog;
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.kafka.term.Term;
 import io.synod.topics.compaction.CompactedStatus;
@@ -101,7 +102,7 @@ final class PartitionSearch
         final long before = nextSequence;
         try
         {
-            subscription = subscription != null ? subscription : log.subscribe(nextSequence, unmarked);
+            subscription = subscription != null ? subscription : log.subscribe(Start.sequence(nextSequence), unmarked);
             int polls = 0;
             while (polls < POLLS_PER_STEP && subscription.poll(POLL_LIMIT) > 0)
             {

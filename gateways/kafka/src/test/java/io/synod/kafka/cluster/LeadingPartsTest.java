@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 
 import io.synod.CommandHandler;
 import io.synod.LogTruncatedException;
-import io.synod.Subscription;
 import io.synod.simulator.mutant.TestScript;
+import io.synod.spi.UnnamedSubscription;
 import io.synod.topics.format.LargeRecord;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -24,7 +24,7 @@ public final class LeadingPartsTest
     private static final byte[] RECORD = new byte[600];
     private static final int LOOKAHEAD_BYTES = 1000;
 
-    private static final class Reader implements Subscription
+    private static final class Reader implements UnnamedSubscription
     {
         private final List<byte[]> commands;
         private final CommandHandler handler;

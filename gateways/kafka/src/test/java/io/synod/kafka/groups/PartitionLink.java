@@ -13,11 +13,13 @@ import io.synod.CommandHandler;
 import io.synod.LogProducer;
 import io.synod.OrderedLog;
 import io.synod.ProducerOptions;
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.UnknownOutcomeException;
 import io.synod.failure.Reason;
 import io.synod.simulation.LogsHost;
+import io.synod.spi.UnnamedSubscription;
 
 /**
  * A simulated process's connection to a {@link ModelPartition}. Requests are delayed, and some end with an unknown
@@ -38,7 +40,7 @@ record PartitionLink(ModelPartition partition, LogsHost host, BooleanSupplier is
             case "endSequence" -> send(partition::end);
             case "appendAsync" -> orUnknown(send(() -> partition.add((byte[])arguments[0])));
             case "openProducer" -> orUnknown(open((String)arguments[0], (ProducerOptions)arguments[1]));
-            case "subscribe" -> subscribe((Long)arguments[0], (CommandHandler)arguments[1]);
+            case "subscribe" -> subscribe(((Start)arguments[0]).sequence(), (CommandHandler)arguments[1]);
             default -> throw new AssertionError("a model partition lacks " + method.getName());
         });
     }
@@ -163,7 +165,7 @@ record PartitionLink(ModelPartition partition, LogsHost host, BooleanSupplier is
     }
 
     /** Often delivers fewer commands than it could. */
-    private final class Reader implements Subscription
+    private final class Reader implements UnnamedSubscription
     {
         private final CommandHandler handler;
         private final int leaderEpoch = partition.epoch();

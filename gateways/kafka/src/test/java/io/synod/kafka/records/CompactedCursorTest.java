@@ -28,13 +28,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.synod.Appender;
 import io.synod.CommandHandler;
 import io.synod.Consistency;
 import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.LogTruncatedException;
-import io.synod.OrderedLog;
 import io.synod.Subscription;
 import io.synod.kafka.cluster.Partition;
 import io.synod.kafka.protocol.MemoryBudget;
@@ -42,6 +40,8 @@ import io.synod.kafka.protocol.PooledRecords;
 import io.synod.messaging.codec.FieldReader;
 import io.synod.spi.LocalJournal;
 import io.synod.spi.LocalReplica;
+import io.synod.spi.UnnamedSubscription;
+import io.synod.testkit.PartialLog;
 import io.synod.topics.compaction.CompactedMachine;
 import io.synod.topics.compaction.Compaction;
 import io.synod.topics.compaction.Scan;
@@ -70,12 +70,12 @@ class CompactedCursorTest
     /** A subscription delivers only the commands before this one. */
     private long arrived = Long.MAX_VALUE;
 
-    private final class Log implements OrderedLog
+    private final class Log extends PartialLog
     {
         @Override
         public Subscription subscribe(final long fromSequence, final CommandHandler handler)
         {
-            return new Subscription()
+            return new UnnamedSubscription()
             {
                 private long next = fromSequence;
 
@@ -115,18 +115,6 @@ class CompactedCursorTest
             in.readByte();
             queries.incrementAndGet();
             return CompletableFuture.completedFuture(machine.page(in.readLong(), in.readInt(), in.readInt()).encode());
-        }
-
-        @Override
-        public Appender newAppender()
-        {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public CompletableFuture<Long> append(final byte[] command)
-        {
-            throw new UnsupportedOperationException();
         }
 
         @Override

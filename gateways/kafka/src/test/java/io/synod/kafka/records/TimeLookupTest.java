@@ -19,10 +19,10 @@ import org.junit.jupiter.api.Test;
 import io.synod.CommandHandler;
 import io.synod.LogTruncatedException;
 import io.synod.OrderedLog;
-import io.synod.Subscription;
 import io.synod.kafka.records.TimeIndex.Range;
 import io.synod.kafka.records.TimeLookup.Found;
 import io.synod.simulator.mutant.TestScript;
+import io.synod.spi.UnnamedSubscription;
 import io.synod.topics.format.BatchBuilder;
 import io.synod.topics.format.BatchCodec;
 import io.synod.topics.format.LargeRecord;
@@ -118,7 +118,7 @@ public final class TimeLookupTest
         }
     }
 
-    private static final class Reader implements Subscription
+    private static final class Reader implements UnnamedSubscription
     {
         private final Log log;
         private final CommandHandler handler;

@@ -21,9 +21,9 @@ import io.synod.LogPosition;
 import io.synod.LogTruncatedException;
 import io.synod.OrderedLog;
 import io.synod.PositionException;
-import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.spi.UnnamedSubscription;
 import io.synod.support.Causes;
 import io.synod.topics.compaction.CompactedPage.Part;
 
@@ -35,7 +35,7 @@ import io.synod.topics.compaction.CompactedPage.Part;
  * A poll throws {@link LogTruncatedException} if the topic's retention has deleted the next record, and {@link
  * TombstonesRemovedException} if the reader may have missed a deletion. Later polls throw them again.
  */
-public final class CompactedReader implements Subscription
+public final class CompactedReader implements UnnamedSubscription
 {
     /** The start for the oldest record that retention has kept. */
     public static final long BEGINNING = 0;

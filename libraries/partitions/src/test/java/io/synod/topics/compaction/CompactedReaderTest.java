@@ -11,7 +11,6 @@ import java.util.concurrent.RejectedExecutionException;
 
 import org.junit.jupiter.api.Test;
 
-import io.synod.Appender;
 import io.synod.CommandHandler;
 import io.synod.Consistency;
 import io.synod.LogTruncatedException;
@@ -19,6 +18,7 @@ import io.synod.OrderedLog;
 import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.testkit.PartialLog;
 import io.synod.topics.compaction.CompactedPage.Part;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -42,7 +42,7 @@ class CompactedReaderTest
     private boolean isKafka = true;
     private long nowNs;
 
-    private final OrderedLog log = new OrderedLog()
+    private final OrderedLog log = new PartialLog()
     {
         @Override
         public CompletableFuture<byte[]> queryAsync(final byte[] query, final Consistency consistency)
@@ -53,19 +53,7 @@ class CompactedReaderTest
         }
 
         @Override
-        public Appender newAppender()
-        {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
         public Subscription subscribe(final long fromSequence, final CommandHandler handler)
-        {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public CompletableFuture<Long> append(final byte[] command)
         {
             throw new UnsupportedOperationException();
         }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 import io.synod.CommandHandler;
 import io.synod.LogTruncatedException;
-import io.synod.Subscription;
+import io.synod.spi.UnnamedSubscription;
 import io.synod.testkit.LongForm;
 import io.synod.topics.format.TransactionTag;
 
@@ -361,7 +361,7 @@ class IsolationTest implements RecordSink
         };
     }
 
-    private final class Source implements Subscription
+    private final class Source implements UnnamedSubscription
     {
         private final CommandHandler handler;
         private long sequence;

@@ -11,6 +11,7 @@ import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
 import io.synod.CommandHandler;
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
@@ -52,7 +53,7 @@ final class OrderCheck implements CommandHandler
     {
         final IdleStrategy idle = new BackoffIdleStrategy();
         try (SynodClient client = SynodClient.connect(ClientConfig.defaults(onlyMember));
-            Subscription subscription = client.subscribe(nextSequence, this))
+            Subscription subscription = client.subscribe(Start.sequence(nextSequence), this))
         {
             long progressNs = System.nanoTime();
             while (problem == null && nextSequence <= endSequence)

@@ -15,6 +15,11 @@ import io.synod.Append;
 import io.synod.Appender;
 import io.synod.CommandHandler;
 import io.synod.Consistency;
+import io.synod.LogProducer;
+import io.synod.OrderedLog;
+import io.synod.ProducerOptions;
+import io.synod.Querier;
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
@@ -191,6 +196,67 @@ final class SimLog implements ProgramLog, ClientListener
     }
 
     @Override
+    public Subscription subscribe(final String name, final Start start, final CommandHandler handler)
+    {
+        throw needsThread("subscribe");
+    }
+
+    @Override
+    public OrderedLog filter(final String... patterns)
+    {
+        throw needsThread("filter");
+    }
+
+    @Override
+    public Querier newQuerier()
+    {
+        throw needsThread("newQuerier");
+    }
+
+    @Override
+    public CompletableFuture<Long> appendAll(final List<byte[]> commands)
+    {
+        throw new UnsupportedOperationException("a simulated program cannot call appendAll");
+    }
+
+    @Override
+    public CompletableFuture<Long> appendAllAsync(final List<byte[]> commands)
+    {
+        throw new UnsupportedOperationException("a simulated program cannot call appendAllAsync");
+    }
+
+    @Override
+    public CompletableFuture<LogProducer> openProducer(final String name, final ProducerOptions options)
+    {
+        throw new UnsupportedOperationException("a simulated program cannot call openProducer");
+    }
+
+    @Override
+    public boolean isOwn(final long sessionId)
+    {
+        throw new UnsupportedOperationException("a simulated program cannot call isOwn");
+    }
+
+    @Override
+    public CompletableFuture<Long> endSequence()
+    {
+        return CompletableFuture.failedFuture(
+            new SynodException(Reason.UNSUPPORTED, "a simulated program's log does not report its end"));
+    }
+
+    @Override
+    public int logId()
+    {
+        return 0;
+    }
+
+    @Override
+    public String logName()
+    {
+        return "@default";
+    }
+
+    @Override
     public void close()
     {
         if (!isClosed && process.isAlive())
@@ -320,7 +386,7 @@ final class SimLog implements ProgramLog, ClientListener
     }
 
     @Override
-    public Subscription subscribe(final long fromSequence, final CommandHandler handler)
+    public Subscription subscribe(final Start start, final CommandHandler handler)
     {
         throw needsThread("subscribe");
     }

@@ -4,15 +4,15 @@ package io.synod.simulator.catalog;
 import io.synod.CommandHandler;
 import io.synod.LogTruncatedException;
 import io.synod.ReadMark;
-import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.client.SubscriberCore;
 import io.synod.failure.Reason;
 import io.synod.simulator.cluster.SimCluster;
+import io.synod.spi.UnnamedSubscription;
 import io.synod.support.SubjectFilter;
 
 /** A subscription to a log of {@link WholeNodes}: the production {@link SubscriberCore} over simulated links. */
-public final class LogSubscription implements Subscription
+public final class LogSubscription implements UnnamedSubscription
 {
     private final WholeNodes whole;
     private final int logId;

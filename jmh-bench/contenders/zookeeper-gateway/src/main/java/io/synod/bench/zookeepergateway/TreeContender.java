@@ -55,7 +55,6 @@ public final class TreeContender extends ZooKeeperContender
     }
 
     @Override
-    @SuppressWarnings("deprecation") // With --older, this runs on 0.2.0, which has no builder for a NodeSetup.
     public Member startMember(final ClusterSetup setup, final int memberId) throws IOException
     {
         final String members = IntStream.range(0, setup.members())
@@ -72,7 +71,8 @@ public final class TreeContender extends ZooKeeperContender
         properties.putAll(setup.options());
         properties.keySet().removeIf(name -> name.toString().startsWith("bench."));
         final TreeMachine tree = new TreeMachine();
-        final SynodNode node = SynodNode.launch(NodeSetup.load(properties), ZooKeeperGateway.host(tree));
+        final SynodNode node =
+            SynodNode.builder(NodeSetup.load(properties)).stateMachine(ZooKeeperGateway.host(tree)).start();
         final GatewayConfig config =
             GatewayConfig.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), setup.port(memberId)));
         final ZooKeeperGateway gateway =
