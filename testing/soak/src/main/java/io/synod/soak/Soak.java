@@ -96,7 +96,7 @@ public final class Soak
         }));
         final String built = property("release", "");
         final Installation release = Installation.of(
-            built.isEmpty() ? Installation.buildRelease(checkout, property("version", ""), shell) : Path.of(built),
+            built.isEmpty() ? Installation.buildRelease(checkout, shell) : Path.of(built),
             directory.resolve("bin/release"));
         final Installation tested =
             isSet("testRelease", false) ? release : Installation.of(checkout, directory.resolve("bin/tested"));

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 
 import org.junit.jupiter.api.Test;
 
+import io.synod.soak.cluster.Installation;
 import io.synod.soak.procedures.Procedure;
 import io.synod.testkit.JavaProcess;
 
@@ -37,13 +38,10 @@ class PartTest
     }
 
     @Test
-    void thePartsUpgradeFromEveryRelease() throws IOException
+    void theUpgradeStartsFromTheLastRelease() throws IOException
     {
-        final List<String> releases = Files.readAllLines(Path.of("releases.txt")).stream()
-            .filter(line -> !line.startsWith("#")).map(line -> line.split(" ", 2)[0]).toList();
-        assertEquals(releases, parts().stream().filter(part -> part.procedures().contains("upgrade"))
-            .map(part -> part.settings().getOrDefault("version", releases.get(releases.size() - 1))).distinct().sorted()
-            .toList());
+        final List<String> releases = Files.readAllLines(Path.of("releases.txt"));
+        assertEquals(releases.get(releases.size() - 1).split(" ", 2)[0], Installation.LAST_RELEASE);
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.synod.soak.cluster;
 
 import java.io.File;
 import java.io.IOException;
-import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -17,26 +16,25 @@ import java.util.stream.Stream;
  */
 public final class Installation
 {
+    public static final String LAST_RELEASE = "1.1.0";
+
     private static final String SMALL_JVM =
         "-Xmx256m -Xmn16m -XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=1";
     private static final String LIBRARY = "synod-.*(SNAPSHOT|\\d)\\.jar";
 
     private final Path home;
-    private final String version;
+    private final boolean isLastRelease;
     /** This module's classes, and the libraries that its service needs besides {@code synod.jar}. */
     private final String serviceClassPath;
 
     private Installation(final Path home) throws IOException
     {
         this.home = home;
-        version = find(home.resolve("clients"), "synod-api-.*").get(0).getFileName().toString()
-            .replaceAll("synod-api-|-SNAPSHOT|\\.jar", "");
-        // Even a member without services loads this module's kind, and so needs some version of their jar.
-        final Stream<Path> services =
-            isAtLeast("0.3.0") ? find(home.resolve("clients"), "synod-services-.*").stream() : Stream.empty();
-        serviceClassPath = Stream.concat(services.map(Path::toString),
+        isLastRelease = Files.exists(home.resolve("clients/synod-api-" + LAST_RELEASE + ".jar"));
+        serviceClassPath = Stream.concat(
+            find(home.resolve("clients"), "synod-services-.*").stream().map(Path::toString),
             Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-                .filter(entry -> entry.matches(".*(soak/target/classes|/synod-services-[^/]*|/jackson-[^/]*)")))
+                .filter(entry -> entry.matches(".*(soak/target/classes|/jackson-[^/]*)")))
             .collect(Collectors.joining(File.pathSeparator));
     }
 
@@ -64,7 +62,7 @@ public final class Installation
         return new Installation(home);
     }
 
-    /** Finds a file where this checkout has it, or else where release 1.1.0 has it. */
+    /** Finds a file where this checkout has it, or else where the last release has it. */
     private static Path eitherOf(final Path checkout, final String path, final String pathInLastRelease)
     {
         return checkout.resolve(Files.exists(checkout.resolve(path)) ? path : pathInLastRelease);
@@ -91,26 +89,19 @@ public final class Installation
         }
     }
 
-    /** Builds a release from the Git history, unless an earlier run has done so. The empty version is the last one. */
-    public static Path buildRelease(final Path checkout, final String version, final Shell shell) throws IOException
+    /** Builds the last release from the Git history, unless an earlier run has done so. */
+    public static Path buildRelease(final Path checkout, final Shell shell) throws IOException
     {
-        final List<String> releases = Files.readAllLines(checkout.resolve("testing/soak/releases.txt"));
-        final String chosen = version.isEmpty() ? releases.get(releases.size() - 1).split(" ", 2)[0] : version;
-        final Path sources = checkout.resolve("testing/soak/target/releases/" + chosen);
-        shell.print("building release " + chosen + ", unless it is built");
-        shell.require(checkout.resolve("testing/soak/build-release").toString(), sources.toString(), chosen);
+        final Path sources = checkout.resolve("testing/soak/target/releases/" + LAST_RELEASE);
+        shell.print("building release " + LAST_RELEASE + ", unless it is built");
+        shell.require(checkout.resolve("testing/soak/build-release").toString(), sources.toString(), LAST_RELEASE);
         return sources;
     }
 
-    /** The release, or for a snapshot the release that it will become. */
-    public String version()
+    /** Whether this is the release that the upgrade starts from, which lacks newer options and API. */
+    public boolean isLastRelease()
     {
-        return version;
-    }
-
-    public boolean isAtLeast(final String release)
-    {
-        return Version.parse(version).compareTo(Version.parse(release)) >= 0;
+        return isLastRelease;
     }
 
     /** The jars that an application needs. */

@@ -108,7 +108,7 @@ public final class Member
     public Path configure(final String... lines) throws IOException
     {
         final String options = OPTIONS + (cluster.isProduction ? "" : TEST_OPTIONS) +
-            (installation.isAtLeast("2.0.0") ? OPEN_GATEWAYS : "");
+            (installation.isLastRelease() ? "" : OPEN_GATEWAYS);
         return Files.writeString(home.resolve("synod.properties"), options + String.join("\n", "memberId=" + id,
             "members=" + cluster.memberList(), "dataDirectory=" + disk.data(), "keys=" + home.resolve(Cluster.KEYS),
             "http=127.0.0.1:" + httpPort, "etcd.listen=" + cluster.addresses("etcd").get(gatewayIndex),

@@ -24,7 +24,7 @@ final class Recover implements Procedure
         final String left = rig.newName("left");
         rig.cluster().local("recover " + members.get(2).disk().data() + " " + left).orThrow();
         Restore.restoreAll(rig, left);
-        rig.announce(Loss.none(Loss.ALL_LOGS, System.nanoTime()));
+        rig.ledger().announce(Loss.none(Loss.ALL_LOGS, System.nanoTime()));
         rig.cluster().startAll();
     }
 

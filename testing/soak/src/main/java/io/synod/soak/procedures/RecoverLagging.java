@@ -54,10 +54,10 @@ final class RecoverLagging implements Procedure
             rig.cluster().local("recover " + survivor.disk().data() + " " + earlier + " " + left));
         Restore.restoreAll(rig, left);
         final long cutNs = System.nanoTime();
-        rig.announce(Loss.rollback(lagging.stream().filter(log -> !log.startsWith(Bank.LOGS)).toList(),
+        rig.ledger().announce(Loss.rollback(lagging.stream().filter(log -> !log.startsWith(Bank.LOGS)).toList(),
             copiedNs, copiedNs, cutNs));
-        rig.announce(Loss.rollback(List.of(Bank.LOGS), copiedNs, Loss.NEVER, cutNs));
-        rig.announce(Loss.none(Loss.ALL_LOGS, cutNs));
+        rig.ledger().announce(Loss.rollback(List.of(Bank.LOGS), copiedNs, Loss.NEVER, cutNs));
+        rig.ledger().announce(Loss.none(Loss.ALL_LOGS, cutNs));
         rig.cluster().startAll();
         rig.awaitHealthy();
         Files.writeString(rig.shell().directory().resolve("report"), report.text());

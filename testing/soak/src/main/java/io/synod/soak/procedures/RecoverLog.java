@@ -59,7 +59,7 @@ final class RecoverLog extends TopicProcedure
 
     static void recover(final Rig rig, final String log, final Loss loss) throws Exception
     {
-        rig.announce(loss);
+        rig.ledger().announce(loss);
         rig.shell().print("  " + rig.synod("log recover " + log + " --yes").strip().replace("\n", "\n            "));
         rig.awaitHealthy();
         rig.awaitNoMoves();

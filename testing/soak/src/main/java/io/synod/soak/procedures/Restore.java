@@ -22,7 +22,7 @@ class Restore implements Procedure
         endCluster(rig);
         restoreAll(rig, backup + options);
         final long cutNs = System.nanoTime();
-        rig.announce(Loss.rollback(Loss.ALL_LOGS, backupNs, backedUpNs, cutNs));
+        rig.ledger().announce(Loss.rollback(Loss.ALL_LOGS, backupNs, backedUpNs, cutNs));
         onRestored(rig, cutNs);
         rig.cluster().startAll();
     }

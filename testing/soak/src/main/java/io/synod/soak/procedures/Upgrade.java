@@ -36,13 +36,11 @@ public final class Upgrade implements Procedure
         }
         upgrade(last, rig);
         prefer(rig.cluster().members(), rig);
-        rig.onMembersUpgraded();
         if (!areClientsFirst)
         {
             runWorkloads(rig);
             new KillClients().apply(rig);
         }
-        rig.useNewFeatures();
     }
 
     private static void upgrade(final Member member, final Rig rig) throws Exception

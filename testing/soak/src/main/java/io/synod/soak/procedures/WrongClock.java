@@ -25,8 +25,7 @@ final class WrongClock implements Procedure
     @Override
     public Optional<String> unmetNeed(final Rig rig)
     {
-        return clockOf(rig).isPresent() && rig.cluster().installation().isAtLeast("0.3.0") ?
-            Optional.empty() : Optional.of("faketime, and members that compare their clocks");
+        return clockOf(rig).isPresent() ? Optional.empty() : Optional.of("faketime");
     }
 
     private static Optional<FakeClock> clockOf(final Rig rig)

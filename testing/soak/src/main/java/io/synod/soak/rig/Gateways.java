@@ -7,12 +7,9 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
@@ -46,17 +43,6 @@ public record Gateways(String addresses, Path keys)
         {
             final NewTopic created = new NewTopic(topic.name(), topic.partitions(), (short)3).configs(topic.configs());
             admin.createTopics(List.of(created)).all().get();
-        }
-    }
-
-    void configure(final String topic, final Map<String, String> configs)
-        throws InterruptedException, ExecutionException
-    {
-        try (Admin admin = newAdmin())
-        {
-            admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, topic),
-                configs.entrySet().stream().map(each -> new AlterConfigOp(
-                    new ConfigEntry(each.getKey(), each.getValue()), AlterConfigOp.OpType.SET)).toList())).all().get();
         }
     }
 }

@@ -29,8 +29,6 @@ import io.synod.soak.ledger.Ledger;
 import io.synod.soak.ledger.Loss;
 import io.synod.soak.workloads.Application;
 import io.synod.soak.workloads.Grant;
-import io.synod.soak.workloads.KafkaClicks;
-import io.synod.soak.workloads.KafkaPayments;
 import io.synod.soak.workloads.Parallel;
 import io.synod.soak.workloads.SoakTopic;
 import io.synod.soak.workloads.Tickets;
@@ -63,13 +61,6 @@ public final class Rig
     private final Map<String, TestDatabase> databases = new ConcurrentHashMap<>();
     private final ClusterLauncher<ClientProcess> applications;
     private Installation clientVersion;
-    private boolean areMembersUpgraded;
-    private boolean haveMembersCallers;
-    /**
-     * Whether clients get the {@link Grant#least} rights rather than {@link Grant#rights}. This changes only while the
-     * application is down, because an open client keeps its rights.
-     */
-    private boolean usesLeastRights;
     private ClientProcess clients;
     private ClientProcess oldReaders;
     private int names;
@@ -90,9 +81,6 @@ public final class Rig
         cluster = new Cluster(shell, first, conditions.isProduction());
         applications = new ClusterLauncher<>(shell.directory());
         clientVersion = first;
-        areMembersUpgraded = first.isAtLeast("0.3.0");
-        haveMembersCallers = first.isAtLeast("1.0.0");
-        usesLeastRights = areMembersUpgraded;
     }
 
     public void start() throws Exception
@@ -112,10 +100,16 @@ public final class Rig
         {
             create(SoakTopic.VISITS);
         }
-        if (areMembersUpgraded)
+        if (conditions.hasTransactions())
         {
-            useNewFeatures();
+            for (final SoakTopic topic : SoakTopic.WITH_TRANSACTIONS)
+            {
+                create(topic);
+            }
         }
+        synod("log create " + Tickets.LOG + " --machine " + Tickets.LOG + " --snapshot-interval 64k --timeout 120s");
+        // The query fails until the service is active.
+        await(() -> problemOf(cluster.synod("call caller --log " + Tickets.LOG)));
         clients = launch(clientVersion, false);
         clients.require("create");
         oldReaders = launch(release, true);
@@ -123,10 +117,10 @@ public final class Rig
         oldReaders.require("start");
     }
 
-    /** Creates a topic as its users would. Only since 0.3.0 does a gateway create topics that store batches. */
+    /** Creates a topic as its users would. */
     public void create(final SoakTopic topic) throws Exception
     {
-        if (topic.isKafka() && areMembersUpgraded)
+        if (topic.isKafka())
         {
             kafka().create(topic);
         }
@@ -161,8 +155,8 @@ public final class Rig
     public void issue(final Grant grant) throws IOException
     {
         final String file = grant.name() + ".new";
-        final String rights = usesLeastRights ? grant.least() : grant.rights();
-        cluster.local("keys client " + grant.name() + " --from " + Cluster.KEYS + " " + rights + " " + file).orThrow();
+        cluster.local("keys client " + grant.name() + " --from " + Cluster.KEYS + " " + grant.rights() + " " + file)
+            .orThrow();
         Files.move(shell.directory().resolve(file), shell.directory().resolve(grant.file()),
             StandardCopyOption.ATOMIC_MOVE);
     }
@@ -175,8 +169,8 @@ public final class Rig
             "zookeeper", String.join(",", cluster.addresses("zookeeper")),
             "kafka", String.join(",", cluster.addresses("kafka")),
             "postgres", databases.get("postgres").url(), "mariadb", databases.get("mariadb").url()));
-        settings.putAll(Map.of("version", version.version(), "old", isOld, "defaults", conditions.isProduction(),
-            "load", conditions.hasLoad()));
+        settings.putAll(Map.of("old", isOld, "defaults", conditions.isProduction(), "load", conditions.hasLoad(),
+            "transactions", conditions.hasTransactions(), "lastRelease", version.isLastRelease()));
         final List<String> options = new ArrayList<>(List.of("-Xmx256m", "-Xmn16m", "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1", "-XX:+ExitOnOutOfMemoryError", "-XX:+DisplayVMOutputToStderr",
             "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote", "-XX:+UseTransparentHugePages"));
@@ -210,68 +204,12 @@ public final class Rig
     public void restartClients(final String... ordersBeforeStart) throws IOException, InterruptedException
     {
         clientVersion = cluster.installation();
-        if (areMembersUpgraded && !usesLeastRights)
-        {
-            usesLeastRights = true;
-            for (final Grant grant : grants())
-            {
-                if (!grant.least().equals(grant.rights()))
-                {
-                    issue(grant);
-                }
-            }
-        }
         clients = launch(clientVersion, false);
         for (final String order : ordersBeforeStart)
         {
             clients.require(order);
         }
         clients.require("start");
-    }
-
-    /** From its next restart, the application uses its narrowest credentials. */
-    public void onMembersUpgraded()
-    {
-        areMembersUpgraded = tested.isAtLeast("0.3.0");
-        haveMembersCallers = tested.isAtLeast("1.0.0");
-    }
-
-    /** Starts to use what older releases lack, once the members and the application have it. */
-    public void useNewFeatures() throws Exception
-    {
-        useFeaturesOf030();
-        if (haveMembersCallers)
-        {
-            // The query fails until the service's version 2 is active.
-            await(() -> problemOf(cluster.synod("call caller --log " + Tickets.LOG)));
-            Files.writeString(shell.directory().resolve(Tickets.HAS_CALLERS), "");
-        }
-    }
-
-    private void useFeaturesOf030() throws Exception
-    {
-        if (!areMembersUpgraded || Files.exists(shell.directory().resolve(Tickets.LOG)))
-        {
-            return;
-        }
-        if (clients != null)
-        {
-            kafka().configure(SoakTopic.CLICKS.name(), SoakTopic.CLICKS.configs());
-            synod("topic alter " + SoakTopic.CLICKS.name() + " --batches true --timeout 120s");
-            // Gateways notice the change within five seconds.
-            idle(5, 5);
-        }
-        Files.createFile(shell.directory().resolve(KafkaClicks.ACCEPTS_LARGE));
-        synod("log create " + Tickets.LOG + " --machine " + Tickets.LOG + " --snapshot-interval 64k --timeout 120s");
-        Files.createFile(shell.directory().resolve(Tickets.LOG));
-        if (conditions.hasTransactions())
-        {
-            for (final SoakTopic topic : SoakTopic.WITH_TRANSACTIONS)
-            {
-                create(topic);
-            }
-            Files.createFile(shell.directory().resolve(KafkaPayments.CREATED));
-        }
     }
 
     /** The topics that have been created. */
@@ -379,18 +317,6 @@ public final class Rig
         final long fromNs = System.nanoTime();
         shell.print("  " + synod(kind + " drop " + name + " --timeout 120s").strip().replace("\n", "\n            "));
         ledger.announce(Loss.drop(kind.equals("topic") ? name + "/" : name, fromNs, System.nanoTime()));
-    }
-
-    /** Tells the ledger of a restore or recovery. Call it before the logs continue. */
-    public void announce(final Loss loss) throws IOException, InterruptedException
-    {
-        ledger.announce(loss);
-        if (!areMembersUpgraded && clients.isRunning())
-        {
-            // Release 0.2.0 has no leader epochs, so its manual says to restart all Kafka clients.
-            clients.require("replace");
-            idle(4, 4);
-        }
     }
 
     public int idOf(final String log) throws IOException

@@ -4,7 +4,6 @@ package io.synod.soak.workloads;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -141,10 +140,10 @@ public final class Application
         return Boolean.parseBoolean(setting(name));
     }
 
-    /** Whether the jars of this process have the API of a release. */
-    static boolean isAtLeast(final String release)
+    /** Whether this process has the jars of the last release, and so lacks newer API. */
+    static boolean hasLastRelease()
     {
-        return Version.parse(setting("version")).compareTo(Version.parse(release)) >= 0;
+        return isSet("lastRelease");
     }
 
     /** Whether members and clients have their default timeouts and limits. */
@@ -156,6 +155,11 @@ public final class Application
     static boolean hasLoad()
     {
         return isSet("load");
+    }
+
+    static boolean hasTransactions()
+    {
+        return isSet("transactions");
     }
 
     static <T> T await(final Future<T> future) throws InterruptedException, ExecutionException, TimeoutException

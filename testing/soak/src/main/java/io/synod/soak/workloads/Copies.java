@@ -26,7 +26,7 @@ public final class Copies implements Workload
 
     private static final String APPENDER = "copying/appender";
     private static final String COPIES = "copying/copies";
-    private static final Grant GRANT = new Grant("copier", "--may append,read --logs copying/",
+    private static final Grant GRANT = new Grant("copier",
         "--grant append,read=" + APPENDER + " --grant produce=" + COPIES + " --grant consume=" + COPIES);
 
     @Override

@@ -14,7 +14,7 @@ final class DeadLetters implements Workload
     static final String GROUP = "inspection";
 
     private static final String TOPIC = "rejects";
-    private static final Grant GRANT = new Grant("inspector", "--may append,read --logs " + TOPIC + "/",
+    private static final Grant GRANT = new Grant("inspector",
         "--grant produce=" + TOPIC + " --grant consume=" + TOPIC + ":" + GROUP);
 
     @Override

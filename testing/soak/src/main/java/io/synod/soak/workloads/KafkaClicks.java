@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.soak.workloads;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
@@ -27,13 +25,10 @@ import io.synod.soak.ledger.Offsets;
  */
 public final class KafkaClicks implements Workload
 {
-    /** The name of a file that exists once the topic accepts large records. */
-    public static final String ACCEPTS_LARGE = "clicks.large";
-
     static final String TOPIC = SoakTopic.CLICKS.name();
 
     private static final String GROUP = SoakTopic.CLICKS.groups().get(0);
-    private static final Grant GRANT = new Grant("kafka", "--may append,read --logs " + TOPIC,
+    private static final Grant GRANT = new Grant("kafka",
         "--grant produce=" + TOPIC + " --grant consume=" + TOPIC + ":" + GROUP);
     private static final int BATCH = 4;
     /** Odd, so that the large records go to all partitions. */
@@ -100,8 +95,7 @@ public final class KafkaClicks implements Workload
                 final int partition = (int)(++batches % producer.partitionsFor(TOPIC).size());
                 for (int i = 0; i < BATCH; i++)
                 {
-                    final boolean isLarge =
-                        i == 2 && batches % BATCHES_PER_LARGE_RECORD == 5 && Files.exists(Path.of(ACCEPTS_LARGE));
+                    final boolean isLarge = i == 2 && batches % BATCHES_PER_LARGE_RECORD == 5;
                     send(producer, partition, application.newId() + (isLarge ? LARGE : ""), failure);
                 }
                 Thread.sleep(700);

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.soak.workloads;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,13 +34,10 @@ import io.synod.topics.Topic;
 
 /**
  * Runs Kafka transactions, and aborts a quarter of them. Each writes to two partitions, to a key of a compacted topic,
- * and to a group's offset. It starts once all members and clients have transactions.
+ * and to a group's offset.
  */
 public final class KafkaPayments implements Workload
 {
-    /** The name of a file that exists once the topics do. */
-    public static final String CREATED = "payments";
-
     private static final String TOPIC = SoakTopic.PAYMENTS.name();
     private static final String COMPACTED = SoakTopic.LATEST_PAYMENTS.name();
     /** The transactional id, the group, and the stream of its offsets. */
@@ -69,21 +64,13 @@ public final class KafkaPayments implements Workload
         return List.of(GRANT);
     }
 
-    private static boolean isCreated()
-    {
-        return Application.isAtLeast("0.3.0") && Files.exists(Path.of(CREATED));
-    }
-
     @Override
     public void start(final Application application)
     {
-        application.run(WRITER, () ->
+        if (Application.hasTransactions())
         {
-            if (isCreated())
-            {
-                write(application);
-            }
-        });
+            application.run(WRITER, () -> write(application));
+        }
     }
 
     private KafkaConsumer<String, String> newConsumer()
@@ -181,7 +168,7 @@ public final class KafkaPayments implements Workload
     @Override
     public Map<String, List<String>> audit(final Application application, final SynodClient auditor) throws Exception
     {
-        if (!isCreated())
+        if (!Application.hasTransactions())
         {
             return Map.of();
         }

@@ -23,7 +23,6 @@ final class MainLog implements Workload
     private static final String STREAM = Ledger.MAIN_LOG;
     private static final String READER = "main-reader";
     private static final String MARK = "soak:";
-    /** Includes {@code read}: in release 0.1.0, the main log's key-value store rejects appends without that right. */
     private static final Grant GRANT = new Grant(STREAM, "--may append,read");
 
     @Override

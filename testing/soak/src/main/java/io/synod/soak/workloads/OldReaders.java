@@ -10,7 +10,7 @@ import io.synod.node.SynodClient;
 import io.synod.topics.TopicListener;
 import io.synod.topics.TopicRecord;
 
-/** A consumer group in a separate process, which keeps the jars of a release throughout the run. */
+/** A consumer group in a separate process, which keeps the jars of the last release throughout the run. */
 final class OldReaders implements Workload
 {
     private static final String GROUP = "old-readers";
@@ -24,11 +24,9 @@ final class OldReaders implements Workload
         this.toId = toId;
     }
 
-    /** The manual tells operators to upgrade a consumer of 0.2.0 before its topic has batches or large records. */
     static List<Workload> all()
     {
-        final Workload orders = new OldReaders(Orders.TOPIC, TopicRecord::value);
-        return !Application.isAtLeast("0.3.0") ? List.of(orders) : List.of(orders,
+        return List.of(new OldReaders(Orders.TOPIC, TopicRecord::value),
             new OldReaders(KafkaClicks.TOPIC, record -> KafkaClicks.idOf(record.key(), record.value())));
     }
 

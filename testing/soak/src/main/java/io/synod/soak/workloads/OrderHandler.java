@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -23,49 +22,25 @@ import io.synod.topics.TopicRecord;
 /**
  * Consumes the orders topic, and handles each order exactly once. To do so, it stores the results together with its
  * position in the orders' partition, in one atomic write.
- *
- * @param <P> the type of a stored position.
  */
-final class OrderHandler<P>
+final class OrderHandler
 {
     /** Stores results and a position atomically. */
-    interface ResultWriter<P>
+    interface ResultWriter
     {
         /** Returns false, and writes nothing, if the position stored for {@code log} is not {@code expected}. */
-        boolean write(List<String> ids, String log, P expected, P next) throws Exception;
+        boolean write(List<String> ids, String log, LogPosition expected, LogPosition next) throws Exception;
     }
 
-    private final Function<String, Future<P>> reader;
-    private final BiConsumer<Assignment, P> seek;
-    private final Function<TopicRecord<String>, P> positionAfter;
-    private final ResultWriter<P> writer;
-    private final Map<Integer, P> stored = new HashMap<>();
+    private final Function<String, Future<LogPosition>> reader;
+    private final ResultWriter writer;
+    private final Map<Integer, LogPosition> stored = new HashMap<>();
 
-    private OrderHandler(
-        final Function<String, Future<P>> reader, final BiConsumer<Assignment, P> seek,
-        final Function<TopicRecord<String>, P> positionAfter, final ResultWriter<P> writer)
+    /** Given a partition's log name, {@code reader} returns the stored position. */
+    OrderHandler(final Function<String, Future<LogPosition>> reader, final ResultWriter writer)
     {
         this.reader = reader;
-        this.seek = seek;
-        this.positionAfter = positionAfter;
         this.writer = writer;
-    }
-
-    /**
-     * Creates a handler that stores each position as a {@link LogPosition}, as the manual describes. Given a
-     * partition's log name, {@code reader} returns the stored position.
-     */
-    static OrderHandler<LogPosition> byPosition(
-        final Function<String, Future<LogPosition>> reader, final ResultWriter<LogPosition> writer)
-    {
-        return new OrderHandler<>(reader, Assignment::seek, TopicRecord::logPosition, writer);
-    }
-
-    /** Creates a handler that stores plain sequence numbers, as applications written for 0.1.0 do. */
-    static OrderHandler<Long> bySequence(final Function<String, Future<Long>> reader, final ResultWriter<Long> writer)
-    {
-        return new OrderHandler<>(
-            reader, (assignment, next) -> assignment.seek(Math.max(1, next)), last -> last.sequence() + 1, writer);
     }
 
     /**
@@ -83,9 +58,10 @@ final class OrderHandler<P>
                 {
                     for (final Assignment assignment : assignments)
                     {
-                        final P position = Application.await(reader.apply(Orders.logOf(assignment.partition())));
+                        final LogPosition position =
+                            Application.await(reader.apply(Orders.logOf(assignment.partition())));
                         stored.put(assignment.partition(), position);
-                        seek.accept(assignment, position);
+                        assignment.seek(position);
                     }
                 }
                 catch (final Exception ex)
@@ -112,8 +88,8 @@ final class OrderHandler<P>
             orders.stream().collect(Collectors.groupingBy(TopicRecord::partition)).values())
         {
             final TopicRecord<String> last = batch.get(batch.size() - 1);
-            final P next = positionAfter.apply(last);
-            final P expected = stored.put(last.partition(), next);
+            final LogPosition next = last.logPosition();
+            final LogPosition expected = stored.put(last.partition(), next);
             final List<String> ids = batch.stream().map(TopicRecord::value).toList();
             if (!writer.write(ids, Orders.logOf(last.partition()), expected, next))
             {

@@ -45,12 +45,12 @@ public final class Orders implements Workload
     /** The groups that store their offsets in the topic. */
     public static final List<String> GROUPS = List.of("billing", "shipping");
 
-    static final Grant CONSUMER = new Grant("consumer", "--may append,read --logs " + TOPIC + "/",
+    static final Grant CONSUMER = new Grant("consumer",
         Stream.concat(GROUPS.stream(), Stream.of(Processor.GROUP, Copies.GROUP, Sink.GROUP, XaTransfers.SHIPMENTS,
         DeadLetters.GROUP))
         .map(group -> "--grant consume=" + TOPIC + ":" + group).collect(Collectors.joining(" ")));
     private static final Grant PRODUCER =
-        new Grant("producer", "--may append --logs " + TOPIC + "/", "--grant produce=" + TOPIC);
+        new Grant("producer", "--grant produce=" + TOPIC);
 
     @Override
     public List<Grant> grants()
@@ -136,6 +136,12 @@ public final class Orders implements Workload
         return ids;
     }
 
+    /** The jars of release 1.1.0 lack {@code Start.oldest}. Their {@code beginning} has that meaning. */
+    private static Start oldest()
+    {
+        return Application.hasLastRelease() ? Start.beginning() : Start.oldest();
+    }
+
     /** Reads each partition at least up to its current end. */
     static void read(final SynodClient client, final String name, final Consumer<TopicRecord<String>> handler)
         throws Exception
@@ -143,8 +149,7 @@ public final class Orders implements Workload
         final Topic topic = open(client, name);
         final long[] ends = IntStream.range(0, topic.partitions())
             .mapToLong(partition -> MainLog.endOf(topic.partitionLog(partition))).toArray();
-        final Start oldest = Application.isAtLeast("2.0.0") ? Start.oldest() : Start.beginning();
-        try (TopicConsumer all = topic.consumer(ConsumerOptions.noGroup().withStart(oldest), Codec.utf8(), handler))
+        try (TopicConsumer all = topic.consumer(ConsumerOptions.noGroup().withStart(oldest()), Codec.utf8(), handler))
         {
             Application.pollUntil(() -> ends.length == all.assignments().stream()
                 .filter(each -> each.partition() < ends.length && each.nextSequence() >= ends[each.partition()])

@@ -23,7 +23,7 @@ final class Outbox implements Workload
 {
     private static final String TOPIC = "outbox";
     private static final int ROUND = 4;
-    private static final Grant GRANT = new Grant("outbox", "--may append,read --logs " + TOPIC + "/",
+    private static final Grant GRANT = new Grant("outbox",
         "--grant produce=" + TOPIC + " --grant consume=" + TOPIC);
 
     @Override

@@ -24,7 +24,7 @@ final class Processor implements Workload
 
     private static final String APPENDER = "invoicing/appender";
     private static final String INVOICES = "invoicing/invoices";
-    private static final Grant GRANT = new Grant("processor", "--may append,read --logs invoicing/",
+    private static final Grant GRANT = new Grant("processor",
         "--grant append,read=" + APPENDER + " --grant produce=" + INVOICES + " --grant consume=" + INVOICES);
 
     @Override
@@ -55,12 +55,9 @@ final class Processor implements Workload
             final SynodClient client = application.client(GRANT);
             final AtomicAppender appender = Application.await(AtomicAppender.open(client.logs(), APPENDER));
             final Producer<String> invoices = Orders.open(client, INVOICES).producer(Codec.utf8());
-            final OrderHandler<?> handler = !Application.isAtLeast("0.3.0") ?
-                OrderHandler.bySequence(appender::offset, (ids, log, expected, next) ->
-                    Application.await(appender.append(batchOf(ids, invoices).moveOffset(log, expected, next)))) :
-                OrderHandler.byPosition(appender::position, (ids, log, expected, next) ->
-                    Application.await(appender.append(batchOf(ids, invoices).moveOffset(log, expected, next))));
-            handler.consume(application, GROUP);
+            new OrderHandler(appender::position, (ids, log, expected, next) ->
+                Application.await(appender.append(batchOf(ids, invoices).moveOffset(log, expected, next))))
+                .consume(application, GROUP);
         });
     }
 

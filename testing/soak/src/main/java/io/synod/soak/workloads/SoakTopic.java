@@ -24,7 +24,7 @@ public record SoakTopic(String name, int partitions, List<String> groups, String
         Map.of("cleanup.policy", "compact", "max.compaction.lag.ms", "20000"));
     public static final SoakTopic VISITS = new SoakTopic("visits", 5, List.of("visits-readers"), "load-", Map.of());
 
-    /** The topics of {@link KafkaPayments}, which are created after the upgrade. */
+    /** The topics of {@link KafkaPayments}. */
     public static final List<SoakTopic> WITH_TRANSACTIONS = List.of(PAYMENTS, LATEST_PAYMENTS);
 
     /** Whether its clients use the Kafka gateways. */

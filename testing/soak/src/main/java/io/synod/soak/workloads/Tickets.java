@@ -1,13 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.soak.workloads;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.synod.SynodException;
@@ -17,16 +14,12 @@ import io.synod.services.ServiceClient;
 import io.synod.soak.ledger.Guarantee;
 
 /**
- * Calls a typed service in a named log, and listens to its events. It starts once all members and clients have
- * services. From release 1.0.0 on, every second call has an idempotency key, and checks its caller.
+ * Calls a typed service in a named log, and listens to its events. Every second call has an idempotency key, and
+ * checks its caller.
  */
 public final class Tickets implements Workload
 {
-    /** The name of the log, and of a file that exists once the log does. */
     public static final String LOG = "tickets";
-
-    /** A file that exists once all members have release 1.0.0, and the service's version 2 is active. */
-    public static final String HAS_CALLERS = "tickets-callers";
 
     private static final Duration KEY_RETENTION = Duration.ofDays(1);
     private static final long REPEAT_AFTER_MS = 700;
@@ -39,16 +32,6 @@ public final class Tickets implements Workload
         return List.of(GRANT);
     }
 
-    private static boolean isCreated()
-    {
-        return Application.isAtLeast("0.3.0") && Files.exists(Path.of(LOG));
-    }
-
-    private static boolean hasCallers()
-    {
-        return Application.isAtLeast("1.0.0") && Files.exists(Path.of(HAS_CALLERS));
-    }
-
     @Override
     public List<String> logs()
     {
@@ -58,47 +41,27 @@ public final class Tickets implements Workload
     @Override
     public void start(final Application application)
     {
-        application.run(LOG, () ->
-        {
-            if (isCreated())
-            {
-                write(application, application.client(GRANT));
-            }
-        });
-        final AtomicBoolean isExpected = new AtomicBoolean();
-        application.run(EVENTS, () ->
-        {
-            if (isCreated())
-            {
-                if (!isExpected.getAndSet(true))
-                {
-                    Event.EXPECT.report(EVENTS, LOG, Guarantee.AT_LEAST_ONCE);
-                }
-                listen(open(TicketsKind.Office.class, application.client(GRANT)));
-            }
-        });
+        application.run(LOG, () -> write(application, application.client(GRANT)));
+        Event.EXPECT.report(EVENTS, LOG, Guarantee.AT_LEAST_ONCE);
+        application.run(EVENTS, () -> listen(open(application.client(GRANT))));
     }
 
     private static void write(final Application application, final SynodClient client) throws Exception
     {
-        final ServiceClient<TicketsKind.Office> office = open(TicketsKind.Office.class, client);
+        final ServiceClient<TicketsKind.Office> office = open(client);
         while (true)
         {
             final String id = application.newId();
             Application.write(LOG, id, LOG, () -> Application.await(office.run(service -> service.issue(id))));
-            if (hasCallers())
-            {
-                final String keyedId = application.newId();
-                Application.write(LOG, keyedId, LOG, () -> issueTwice(client, keyedId));
-            }
+            final String keyedId = application.newId();
+            Application.write(LOG, keyedId, LOG, () -> issueTwice(client, keyedId));
         }
     }
 
     /** Sends a command, and repeats it with the same idempotency key. The pause lets faults fall between the two. */
     private static void issueTwice(final SynodClient client, final String id) throws Exception
     {
-        final ServiceClient<TicketsKind.CheckedOffice> office =
-            open(TicketsKind.CheckedOffice.class, client).withIdempotencyKey(id, KEY_RETENTION);
+        final ServiceClient<TicketsKind.Office> office = open(client).withIdempotencyKey(id, KEY_RETENTION);
         issue(office, id);
         Thread.sleep(REPEAT_AFTER_MS);
         try
@@ -113,7 +76,7 @@ public final class Tickets implements Workload
         }
     }
 
-    private static void issue(final ServiceClient<TicketsKind.CheckedOffice> office, final String id) throws Exception
+    private static void issue(final ServiceClient<TicketsKind.Office> office, final String id) throws Exception
     {
         final TicketsKind.Receipt receipt = Application.await(office.call(service -> service.issueChecked(id))).value();
         if (!receipt.equals(new TicketsKind.Receipt(GRANT.name(), 1)))
@@ -141,14 +104,14 @@ public final class Tickets implements Workload
         }
     }
 
-    private static <T> ServiceClient<T> open(final Class<T> type, final SynodClient client) throws Exception
+    private static ServiceClient<TicketsKind.Office> open(final SynodClient client) throws Exception
     {
-        return ServiceClient.of(type, Application.await(client.logs().logAsync(LOG)));
+        return ServiceClient.of(TicketsKind.Office.class, Application.await(client.logs().logAsync(LOG)));
     }
 
     @Override
     public Map<String, List<String>> audit(final Application application, final SynodClient auditor) throws Exception
     {
-        return isCreated() ? Map.of(LOG, open(TicketsKind.Office.class, auditor).blocking().ids()) : Map.of();
+        return Map.of(LOG, open(auditor).blocking().ids());
     }
 }

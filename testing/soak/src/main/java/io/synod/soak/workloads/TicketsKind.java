@@ -4,7 +4,6 @@ package io.synod.soak.workloads;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.Stream;
 
 import io.synod.Caller;
 import io.synod.MachineContext;
@@ -30,11 +29,7 @@ public final class TicketsKind implements MachineKind
         /** Returns the ids of all tickets, in order. */
         @Query
         List<String> ids();
-    }
 
-    /** Version 2, which members run from release 1.0.0 on. */
-    interface CheckedOffice extends Office
-    {
         @Command
         @ChecksCaller
         Receipt issueChecked(String id);
@@ -53,10 +48,10 @@ public final class TicketsKind implements MachineKind
     {
     }
 
-    static class State implements Office
+    static final class State implements Office
     {
         private final List<String> ids = new ArrayList<>();
-        final ServiceContext context;
+        private final ServiceContext context;
 
         State(final ServiceContext context)
         {
@@ -74,14 +69,6 @@ public final class TicketsKind implements MachineKind
         public List<String> ids()
         {
             return ids;
-        }
-    }
-
-    static final class CheckedState extends State implements CheckedOffice
-    {
-        CheckedState(final ServiceContext context)
-        {
-            super(context);
         }
 
         @Override
@@ -107,10 +94,6 @@ public final class TicketsKind implements MachineKind
     @Override
     public ReplicatedStateMachine create(final MachineContext context)
     {
-        // The newest jar follows the member's own on the class path, so a new class would prove nothing.
-        final boolean hasCallers =
-            Stream.of(ServiceContext.class.getMethods()).anyMatch(method -> method.getName().equals("caller"));
-        return hasCallers ?
-            Service.of(CheckedOffice.class, CheckedState::new).withVersion(2) : Service.of(Office.class, State::new);
+        return Service.of(Office.class, State::new);
     }
 }

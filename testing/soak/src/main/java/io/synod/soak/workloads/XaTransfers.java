@@ -108,14 +108,11 @@ public final class XaTransfers implements Workload
         application.run(SHIPMENTS, () -> newHandler().consume(application, SHIPMENTS));
     }
 
-    private OrderHandler<?> newHandler()
+    private OrderHandler newHandler()
     {
-        return !Application.isAtLeast("0.3.0") ?
-            OrderHandler.bySequence(xa::offset,
-                (ids, log, expected, next) -> ship(ids, () -> xa.storeBranch().advance(log, expected, next))) :
-            // The ledger accounts for the repeats after a restore, so the answer of mayRepeat does not matter.
-            OrderHandler.byPosition(log -> xa.mayRepeat(log).thenCompose(ignored -> xa.position(log)),
-                (ids, log, expected, next) -> ship(ids, () -> xa.storeBranch().advance(log, expected, next)));
+        // The ledger accounts for the repeats after a restore, so the answer of mayRepeat does not matter.
+        return new OrderHandler(log -> xa.mayRepeat(log).thenCompose(ignored -> xa.position(log)),
+            (ids, log, expected, next) -> ship(ids, () -> xa.storeBranch().advance(log, expected, next)));
     }
 
     /** Inserts ids into both databases, and runs more work in the same transaction. */
