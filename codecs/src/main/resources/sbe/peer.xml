@@ -15,12 +15,8 @@
       6. A new bit of a set carries sinceVersion too: off where it is missing, ignored by older readers.
       7. The bytes of each message are pinned by golden files. A change of them is an incompatible release.
 
-    Version 3 has the messages of version 2. It tells peers that the sender knows the state machine commands of 0.1.0.
-    Version 4 has the messages of version 3. It tells peers that the sender knows the catalog commands of 0.2.0.
-    Version 5 adds Clock and StateSample.
-    Version 6 adds NodeState, and firstSlotKept to Heartbeat.
-    Version 7 adds HistoryQuery, HistoryReport, OwnVote and Diverged.
-    Version 8 tells peers that the sender can apply the entries and read the snapshots of 2.0.0.
+    Members accept only the previous version and this one (docs/internals/peer-gate.md). Version 7 is that of 1.1.0.
+    Version 8 has the same messages. It tells peers that the sender can apply the entries and read the snapshots of 2.0.0.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.synod.codecs.peer"
@@ -85,7 +81,7 @@
         <set name="LinkFlags" encodingType="uint32">
             <choice name="leaderAlive" description="The sender takes the leader it follows to be alive">0</choice>
             <choice name="quorumConnected" description="Its good links reach the quorums it needs">1</choice>
-            <choice name="lacksSpace" sinceVersion="2" description="Its journal has no room for commands">2</choice>
+            <choice name="lacksSpace" description="Its journal has no room for commands">2</choice>
         </set>
 
         <set name="GapFlags" encodingType="uint32">
@@ -151,7 +147,7 @@
         <data name="body" id="6" type="body" description="The entry's bytes"/>
     </sbe:message>
 
-    <sbe:message name="ReAccept" id="4" description="Phase 2a for a receiver that holds the value already: no body">
+    <sbe:message name="ReAccept" id="4" description="Phase 2a without the body, which the receiver holds or is being sent">
         <field name="ballot" id="1" type="Ballot" description="The leader's: its member is the sender"/>
         <field name="chainFrom" id="2" type="Slot" description="First slot of the stream to this receiver"/>
         <field name="recoveryEnd" id="3" type="Slot" description="Last recovered slot of the ballot; none without one"/>
@@ -169,7 +165,7 @@
     <sbe:message name="Gap" id="6" description="Answers an accept that does not continue its stream">
         <field name="ballot" id="1" type="Ballot" description="Of the stream: its member is the receiver"/>
         <field name="expectedSlot" id="2" type="Slot" description="Would continue it; none if nothing of it is here"/>
-        <field name="flags" id="3" type="GapFlags" sinceVersion="3" description="What it responds to"/>
+        <field name="flags" id="3" type="GapFlags" description="What it responds to"/>
     </sbe:message>
 
     <sbe:message name="Nack" id="7" description="Refuses a prepare or accept below the promise">
@@ -185,17 +181,17 @@
         <field name="acceptedThrough" id="5" type="Slot" description="Last slot of its chain; inclusive"/>
         <field name="decidedThrough" id="6" type="Slot" description="It holds what is decided; inclusive"/>
         <field name="flags" id="7" type="LinkFlags" description="What it thinks of the leader and of its links"/>
-        <field name="readRound" id="8" type="int64" sinceVersion="1" description="Of a leader, for reads; 0 for none"/>
-        <field name="answeredRound" id="9" type="int64" sinceVersion="1" description="Of the followed leader; 0 for none"/>
-        <field name="holdsBackNs" id="10" type="int64" sinceVersion="1" description="If it is elected; for leases"/>
-        <field name="sentNs" id="11" type="int64" sinceVersion="3" description="The sender's clock; 0 for none"/>
-        <field name="echoNs" id="12" type="int64" sinceVersion="3" description="The receiver's last sentNs, plus the time since it arrived; 0 for none"/>
-        <field name="sendingLength" id="13" type="int32" sinceVersion="3" description="Of the longest entry in flight to the receiver; 0 for none"/>
-        <field name="priority" id="14" type="int32" sinceVersion="3" description="0 to 8; any other value if the sender is not ready to lead"/>
-        <field name="firstSlotKept" id="15" type="Slot" sinceVersion="6" description="First slot that is not truncated; 0 if unknown"/>
+        <field name="readRound" id="8" type="int64" description="Of a leader, for reads; 0 for none"/>
+        <field name="answeredRound" id="9" type="int64" description="Of the followed leader; 0 for none"/>
+        <field name="holdsBackNs" id="10" type="int64" description="If it is elected; for leases"/>
+        <field name="sentNs" id="11" type="int64" description="The sender's clock; 0 for none"/>
+        <field name="echoNs" id="12" type="int64" description="The receiver's last sentNs, plus the time since it arrived; 0 for none"/>
+        <field name="sendingLength" id="13" type="int32" description="Of the longest entry in flight to the receiver; 0 for none"/>
+        <field name="priority" id="14" type="int32" description="0 to 8; any other value if the sender is not ready to lead"/>
+        <field name="firstSlotKept" id="15" type="Slot" description="First slot that is not truncated; 0 if unknown"/>
     </sbe:message>
 
-    <sbe:message name="Fetch" id="9" description="Asks for entries: to fill a hole, or for bodies in a campaign">
+    <sbe:message name="Fetch" id="9" description="Asks for entries, in place of the previous Fetch: to fill a hole, or for bodies in a campaign">
         <field name="fromSlot" id="1" type="Slot" description="Inclusive, from 1"/>
         <field name="slotLimit" id="2" type="Slot" description="Exclusive"/>
     </sbe:message>
@@ -209,17 +205,17 @@
 
     <sbe:message name="HandOver" id="11" description="Asks a peer that has everything to campaign now">
         <field name="ballot" id="1" type="Ballot" description="The leader's: its member is the sender"/>
-        <field name="flags" id="2" type="HandOverFlags" sinceVersion="3" description="Who chose the receiver"/>
+        <field name="flags" id="2" type="HandOverFlags" description="Who chose the receiver"/>
     </sbe:message>
 
     <!-- Below: see docs/internals/protocol-history.md. -->
 
-    <sbe:message name="HistoryQuery" id="30" sinceVersion="7" description="Asks what the receiver knows of the sender's log">
+    <sbe:message name="HistoryQuery" id="30" description="Asks what the receiver knows of the sender's log">
         <field name="nonce" id="1" type="int64" description="Any value"/>
         <field name="decidedThrough" id="2" type="Slot" description="The sender has decided this slot; may be none"/>
     </sbe:message>
 
-    <sbe:message name="HistoryReport" id="31" sinceVersion="7" description="The answer to HistoryQuery">
+    <sbe:message name="HistoryReport" id="31" description="The answer to HistoryQuery">
         <field name="nonce" id="1" type="int64" description="Of the query"/>
         <field name="promisedBallot" id="2" type="Ballot" description="The greatest that the receiver is known to have promised"/>
         <field name="chainBallot" id="3" type="Ballot" description="The greatest at which it is known to have accepted"/>
@@ -229,12 +225,12 @@
         <field name="checksum" id="7" type="Checksum" description="Of that value"/>
     </sbe:message>
 
-    <sbe:message name="OwnVote" id="32" sinceVersion="7" description="A leader's own chain is durable up to a slot">
+    <sbe:message name="OwnVote" id="32" description="A leader's own chain is durable up to a slot">
         <field name="ballot" id="1" type="Ballot" description="Of the chain: its member is the sender"/>
         <field name="acceptedThrough" id="2" type="Slot" description="Inclusive"/>
     </sbe:message>
 
-    <sbe:message name="Diverged" id="33" sinceVersion="7" description="The sender has decided another value than the receiver">
+    <sbe:message name="Diverged" id="33" description="The sender has decided another value than the receiver">
         <field name="slot" id="1" type="Slot" description="Of that value"/>
     </sbe:message>
 
@@ -242,7 +238,7 @@
 
     <sbe:message name="Hello" id="12" description="Who the sender is and whom it knows, before it takes part">
         <field name="flags" id="1" type="HelloFlags" description="Whether an answer is wanted"/>
-        <field name="origin" id="5" type="int64" sinceVersion="1" description="What its log was restored from; 0 if it was not"/>
+        <field name="origin" id="5" type="int64" description="What its log was restored from; 0 if it was not"/>
         <group name="known" id="2" dimensionType="groupSize" description="Members whose incarnation it knows">
             <field name="memberId" id="3" type="int32" description="Which"/>
             <field name="digest" id="4" type="int64" description="Of its incarnation; not 0"/>
@@ -256,7 +252,7 @@
         </group>
     </sbe:message>
 
-    <sbe:message name="StateSample" id="22" sinceVersion="5" description="Digests of the sender's whole state after a slot">
+    <sbe:message name="StateSample" id="22" description="Digests of the sender's whole state after a slot">
         <field name="stateId" id="1" type="int64" description="Changes with each restart and each restore; not 0"/>
         <field name="slot" id="2" type="int64" description="The last slot that the state includes; 0 for none"/>
         <field name="sequence" id="3" type="int64" description="The last command that the state includes; 0 for none"/>
@@ -267,20 +263,20 @@
         </group>
     </sbe:message>
 
-    <sbe:message name="Skipped" id="26" sinceVersion="6" description="The sender's state machine skips a command or a timer">
+    <sbe:message name="Skipped" id="26" description="The sender's state machine skips a command or a timer">
         <field name="id" id="1" type="int64" description="The command's sequence, or the timer's id"/>
         <field name="slot" id="2" type="int64" description="Of its entry"/>
         <field name="timeNs" id="3" type="int64" description="Of its entry"/>
         <field name="isTimer" id="4" type="int32" description="0 or 1"/>
     </sbe:message>
 
-    <sbe:message name="VersionPoll" id="23" sinceVersion="5" description="A leader asks which version of a state machine the receiver has">
+    <sbe:message name="VersionPoll" id="23" description="A leader asks which version of a state machine the receiver has">
         <field name="ballot" id="1" type="Ballot" description="At which the sender leads"/>
         <field name="round" id="2" type="int64" description="Counts the sender's polls; any value"/>
         <field name="key" id="3" type="int64" description="0, or the name of one of several state machines"/>
     </sbe:message>
 
-    <sbe:message name="VersionReport" id="24" sinceVersion="5" description="The answer to VersionPoll">
+    <sbe:message name="VersionReport" id="24" description="The answer to VersionPoll">
         <field name="ballot" id="1" type="Ballot" description="Of the poll"/>
         <field name="round" id="2" type="int64" description="Of the poll"/>
         <field name="key" id="3" type="int64" description="Of the poll"/>
@@ -329,14 +325,14 @@
 
     <!-- Below: only between nodes with named logs. See docs/internals/idle-logs.md. -->
 
-    <sbe:message name="StandingHeartbeat" id="19" sinceVersion="3" blockLength="128"
+    <sbe:message name="StandingHeartbeat" id="19" blockLength="128"
                  description="A heartbeat that pulses can repeat: these fields, then the block of a Heartbeat">
         <field name="serial" id="1" type="int64" description="Grows with each new content for this receiver; not 0"/>
         <field name="echoedSerial" id="2" type="int64" description="Of the receiver's last heartbeat; 0 for none"/>
         <field name="flags" id="3" type="StandingFlags" description="Whether an echo is wanted"/>
     </sbe:message>
 
-    <sbe:message name="Pulse" id="20" sinceVersion="3" description="Repeats the standing heartbeats of all logs">
+    <sbe:message name="Pulse" id="20" description="Repeats the standing heartbeats of all logs">
         <field name="linkId" id="1" type="int64"
                description="Changes with each restart of the sender and each silence of the receiver; 0 during one"/>
         <field name="revocations" id="2" type="int64" description="How many there were since the sender's start"/>
@@ -347,7 +343,7 @@
 
     <!-- Below: once for each pair of nodes, on the main log. See docs/internals/time.md. -->
 
-    <sbe:message name="Clock" id="21" sinceVersion="5" description="A reading of the sender's wall clock">
+    <sbe:message name="Clock" id="21" description="A reading of the sender's wall clock">
         <field name="sentNs" id="1" type="int64" description="The sender's monotonic clock"/>
         <field name="echoNs" id="2" type="int64" description="The receiver's last sentNs, plus the time since it arrived; 0 for none"/>
         <field name="wallNs" id="3" type="int64" description="The sender's wall clock: nanoseconds since 1970, up to 2^62"/>
@@ -355,16 +351,16 @@
         <field name="flags" id="5" type="ClockFlags" description="Whether an answer is wanted"/>
     </sbe:message>
 
-    <sbe:message name="NodeState" id="25" sinceVersion="6" description="From the file 'node'. See docs/internals/peer-gate.md">
+    <sbe:message name="NodeState" id="25" description="From the file 'node'. See docs/internals/peer-gate.md">
         <field name="mark" id="1" type="int64" description="The sender's latest mark; 0 until it has checked the receiver's record"/>
         <field name="recordedDigest" id="2" type="int64" description="The incarnation that recordedMark belongs to; 0 for none"/>
         <field name="recordedMark" id="3" type="int64" description="The receiver's latest mark that the sender has seen"/>
         <field name="doubtThroughNs" id="4" type="int64" description="The latest entry time that no majority of clocks agreed on; 0 for none"/>
         <field name="doubtEndNs" id="5" type="int64" description="When a majority agreed again"/>
         <field name="doubtLagNs" id="6" type="int64" description="How far such a time may have been behind"/>
-        <field name="featureLevel" id="7" type="int32" description="A schema version that all members have reached"/>
+        <field name="featureLevel" id="7" type="int32" description="A schema version below which members are refused"/>
         <field name="flags" id="8" type="NodeStateFlags" description="Whether an answer is wanted"/>
-        <field name="volume" id="9" type="int64" sinceVersion="7" description="A hash of the mount point of the sender's directory; 0 if unknown"/>
-        <field name="recordedVolume" id="10" type="int64" sinceVersion="7" description="The same, for the incarnation recordedDigest"/>
+        <field name="volume" id="9" type="int64" description="A hash of the mount point of the sender's directory; 0 if unknown"/>
+        <field name="recordedVolume" id="10" type="int64" description="The same, for the incarnation recordedDigest"/>
     </sbe:message>
 </sbe:messageSchema>

@@ -174,20 +174,6 @@ public interface NamedLogs
      */
     CompletableFuture<List<LogDescription>> describeAll(String prefix);
 
-    /** Checks whether all members are known to run release 0.2.0 or later, including members without replicas. */
-    @Internal
-    default CompletableFuture<Boolean> isUpgraded()
-    {
-        return CompletableFuture.completedFuture(false);
-    }
-
-    /** Like {@link #isUpgraded}, for a version of the protocol between members that is above 4. */
-    @Internal
-    default CompletableFuture<Boolean> isUpgradedTo(final int version)
-    {
-        return CompletableFuture.completedFuture(false);
-    }
-
     /** Returns the virtual time if these are the logs of a simulation, where no call may block; otherwise empty. */
     @Internal
     default Optional<NanoClock> simulatedClock()

@@ -74,19 +74,6 @@ public interface StateLimit
     }
 
     /**
-     * Reports the oldest Synod release among the members, so that {@link #authorize} and {@link #refusalOf} put nothing
-     * into the log that a member cannot apply. Called on the same thread as those methods, whenever the value changes.
-     * Members may see different values at the same time, so applying a command must not depend on it.
-     *
-     * @param version the lowest version of the protocol between members: 3 for release 0.1.0, and less for earlier
-     *                releases. It is 0 at startup, and while there is a member that this one has not yet heard from.
-     */
-    default void onClusterVersion(final int version)
-    {
-        // Most machines do not depend on the release of Synod.
-    }
-
-    /**
      * Reports, at startup, the longest command that {@link #authorize} may return. The leader never appends a longer
      * one, so its client would keep waiting.
      *

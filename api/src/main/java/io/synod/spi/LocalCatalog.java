@@ -21,18 +21,6 @@ public interface LocalCatalog
     /** Returns the ballot of the catalog's leader, or 0 if this member knows of none. */
     long leaderBallot();
 
-    /** Whether this member knows of one whose version of the protocol between members is lower. */
-    boolean hasMemberBefore(int version);
-
-    /**
-     * The version of that protocol that all members have reached; 0 while unknown. It decreases only above 5, if a
-     * member is downgraded, or is new and has not been heard yet.
-     */
-    default int featureLevel()
-    {
-        return 0;
-    }
-
     /** Lists the logs whose names start with a prefix, in the order of the names. */
     List<LogInfo> list(String prefix);
 

@@ -21,7 +21,7 @@
  * <li>queries to one member: {@code Consistency.localAt}
  * <li>producers: {@code ProducerOptions.withLongAppends}, {@code ProducerOptions.asLookup},
  *     {@code Limits.maxAtomicLength}
- * <li>the cluster: {@code NamedLogs.isUpgraded}, {@code NamedLogs.isUpgradedTo}, {@code NamedLogs.simulatedClock},
+ * <li>the cluster: {@code NamedLogs.simulatedClock},
  *     {@code NamedLogs.createOrFind}
  * <li>state machines that contain others: {@code ReplicatedStateMachine.digestParts},
  *     {@code ReplicatedStateMachine.versionParts}, {@code StateLimit.authorizeTargets}, {@code Versioned.schema},

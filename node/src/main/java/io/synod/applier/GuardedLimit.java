@@ -24,7 +24,6 @@ public final class GuardedLimit implements RightsCheck.Authorizer
     private final UnsafeBuffer offered = new UnsafeBuffer(0, 0);
     /** Null if there is no machine, or it has no limit. */
     private StateLimit limit;
-    private int clusterVersion;
 
     /** Null if the node has only one log. */
     private HeapBudget budget;
@@ -82,23 +81,6 @@ public final class GuardedLimit implements RightsCheck.Authorizer
         {
             budget.release(countedBytes);
             budget = null;
-        }
-    }
-
-    /** Calls {@link StateLimit#onClusterVersion} if the version has changed. */
-    public void onClusterVersion(final int version)
-    {
-        if (limit != null && version != clusterVersion)
-        {
-            clusterVersion = version;
-            try
-            {
-                limit.onClusterVersion(version);
-            }
-            catch (final RuntimeException ex)
-            {
-                reports.accept(ex);
-            }
         }
     }
 

@@ -36,14 +36,9 @@ public final class Catalog
      */
     private static final int IDS_SKIPPED = 1_000_000;
 
-    /**
-     * The only snapshot format that release 0.1.0 can read. It is used until the catalog applies a command that 0.1.0
-     * does not know.
-     */
+    /** A snapshot in this format ends before the zones. */
     private static final int FIRST_FORMAT = 1;
     private static final int FORMAT = 2;
-    /** The version of the protocol between members that release 0.2.0 introduced. */
-    public static final int UPGRADED_VERSION = 4;
     private static final int MAX_FAILURES = 256;
 
     private final int maxLogs;
@@ -65,15 +60,11 @@ public final class Catalog
     private final TreeMap<Integer, Long> alterations = new TreeMap<>();
     private final TreeMap<Integer, Recovery> recoveries = new TreeMap<>();
     private Zones zones = Zones.NONE;
-    /** Whether a command has been applied that release 0.1.0 does not know. */
-    private boolean isExtended;
     private int nextId = ID + 1;
     private long revision;
     private long digest;
     /** Not replicated: the ids whose entries have changed since {@link #takeChanged}. */
     private final Set<Integer> changed = new TreeSet<>();
-    /** Not replicated: the protocol version that all members are known to support. */
-    private volatile int clusterVersion;
 
     public Catalog()
     {
@@ -116,26 +107,6 @@ public final class Catalog
     public synchronized Zones zones()
     {
         return zones;
-    }
-
-    /**
-     * Returns whether all members are known to run release 0.2.0 or later. Members learn this at different times, so
-     * the result may affect only which commands are sent, and never how they are applied.
-     */
-    public synchronized boolean isUpgraded()
-    {
-        return isExtended || clusterVersion >= UPGRADED_VERSION;
-    }
-
-    /** The lowest protocol version among the members, as this one knows it; 0 until it has heard from all. */
-    public int clusterVersion()
-    {
-        return clusterVersion;
-    }
-
-    void onClusterVersion(final int version)
-    {
-        clusterVersion = version;
     }
 
     synchronized CatalogEntry find(final String name)
@@ -221,7 +192,6 @@ public final class Catalog
     synchronized Status apply(final long sequence, final Request command)
     {
         revision = sequence;
-        isExtended |= command != null && command.needsUpgrade();
         if (command instanceof Request.Alter alter)
         {
             return alter(alter);
@@ -497,7 +467,7 @@ public final class Catalog
 
     synchronized void writeTo(final DataOutput out) throws IOException
     {
-        out.writeInt(isExtended ? FORMAT : FIRST_FORMAT);
+        out.writeInt(FORMAT);
         out.writeLong(revision);
         out.writeInt(nextId);
         out.writeInt(unsafeEpoch);
@@ -509,12 +479,9 @@ public final class Catalog
             out.writeLong(drainRevisions[node]);
             out.writeInt(drainEpochs[node]);
         }
-        if (isExtended)
-        {
-            CatalogCodec.writeList(out, zones.reports(), CatalogCodec::writeLocate);
-            CatalogCodec.writeMap(out, alterations, DataOutput::writeInt, DataOutput::writeLong);
-            CatalogCodec.writeMap(out, recoveries, DataOutput::writeInt, RecoveryCodec::write);
-        }
+        CatalogCodec.writeList(out, zones.reports(), CatalogCodec::writeLocate);
+        CatalogCodec.writeMap(out, alterations, DataOutput::writeInt, DataOutput::writeLong);
+        CatalogCodec.writeMap(out, recoveries, DataOutput::writeInt, RecoveryCodec::write);
     }
 
     synchronized void readFrom(final DataInput in) throws IOException
@@ -545,8 +512,7 @@ public final class Catalog
         zones = Zones.NONE;
         alterations.clear();
         recoveries.clear();
-        isExtended = format == FORMAT;
-        if (isExtended)
+        if (format == FORMAT)
         {
             CatalogCodec.readList(in, CatalogCodec::readLocate).forEach(this::update);
             CatalogCodec.readMap(in, alterations, DataInput::readInt, DataInput::readLong);

@@ -260,12 +260,8 @@ public final class CatalogAgent
 
     private void reportSite(final Catalog catalog, final List<Update> updates)
     {
-        if (catalog.isUpgraded())
-        {
-            replicas.onUpgraded();
-        }
         final Site site = replicas.site();
-        if (site != null && catalog.isUpgraded() && !site.equals(catalog.zones().siteOf(nodeId)))
+        if (site != null && !site.equals(catalog.zones().siteOf(nodeId)))
         {
             updates.add(new Update.Locate(nodeId, site));
         }

@@ -252,39 +252,10 @@ public final class CatalogClient
         return ask(new Request.Dropped(List.of())).thenApply(Answer::revision);
     }
 
-    /** Finds out whether all members are known to run release 0.2.0 or later. */
-    public CompletableFuture<Boolean> isUpgraded()
-    {
-        return ask(new Request.Upgraded()).thenApply(answer -> answer.status() == Status.OK);
-    }
-
-    /** Finds out whether all members are known to have this version of their protocol. It is false before 0.3.0. */
-    public CompletableFuture<Boolean> isUpgradedTo(final int version)
-    {
-        return ask(new Request.UpgradedTo(version)).thenApply(answer -> answer.status() == Status.OK);
-    }
-
-    /**
-     * Submits a command. If release 0.1.0 does not know the command, first checks that all members are upgraded.
-     * Without the check, a leader of release 0.1.0 would append the command, and only the newer members would apply it.
-     */
     CompletableFuture<Answer> submit(final Request command)
     {
-        return !command.needsUpgrade() ? send(command) : isUpgraded().thenCompose(isUpgraded ->
-        {
-            if (!isUpgraded)
-            {
-                throw new SynodException(Reason.UNSUPPORTED, "this request needs release 0.2.0 or later on all " +
-                    "members: upgrade them, and start or remove any member that has been down since");
-            }
-            return send(command);
-        });
-    }
-
-    private CompletableFuture<Answer> send(final Request command)
-    {
         return link.submit(CatalogCodec.encode(command)).thenApply(CatalogCodec::decodeAnswer)
-            .exceptionallyCompose(ex -> isLost(ex) ? send(command) : CompletableFuture.failedFuture(ex));
+            .exceptionallyCompose(ex -> isLost(ex) ? submit(command) : CompletableFuture.failedFuture(ex));
     }
 
     private static boolean isLost(final Throwable thrown)

@@ -23,6 +23,7 @@ import io.synod.transport.keys.Grants;
 /** Encodes the catalog's requests, answers and entries. Commands are stored, so their encoding never changes. */
 final class CatalogCodec
 {
+    // The codes 8 and 25 are taken by UpgradeQueries.
     private static final int CREATE = 1;
     private static final int DROP = 2;
     private static final int UPDATES = 3;
@@ -31,10 +32,8 @@ final class CatalogCodec
     private static final int DROPPED = 6;
     private static final int REFUSED = 7;
     private static final int VISIBLE_PAGE = 20;
-    private static final int UPGRADED = 8;
     private static final int ALTER = 9;
     private static final int RECOVERY = 24;
-    private static final int UPGRADED_TO = 25;
 
     private static final int PLACE = 1;
     private static final int REPORT = 2;
@@ -171,16 +170,7 @@ final class CatalogCodec
 
     private static void writeQuery(final DataOutput out, final Request request) throws IOException
     {
-        if (request instanceof Request.Upgraded)
-        {
-            out.writeByte(UPGRADED);
-        }
-        else if (request instanceof Request.UpgradedTo upgraded)
-        {
-            out.writeByte(UPGRADED_TO);
-            out.writeInt(upgraded.version());
-        }
-        else if (request instanceof Request.Find find)
+        if (request instanceof Request.Find find)
         {
             out.writeByte(FIND);
             out.writeUTF(find.name());
@@ -220,8 +210,6 @@ final class CatalogCodec
             case DROP -> new Request.Drop(LogNames.check(in.readUTF()), in.readLong());
             case ALTER -> new Request.Alter(
                 LogNames.check(in.readUTF()), in.readLong(), in.readLong(), LogOptions.parse(in.readUTF()));
-            case UPGRADED -> new Request.Upgraded();
-            case UPGRADED_TO -> new Request.UpgradedTo(in.readInt());
             case RECOVERY -> RecoveryCodec.readRequest(in);
             case UPDATES -> new Request.Updates(readList(in, CatalogCodec::readUpdate));
             case FIND -> new Request.Find(LogNames.check(in.readUTF()), in.readBoolean());

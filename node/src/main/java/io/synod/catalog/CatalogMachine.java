@@ -12,6 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.StateLimit;
+import io.synod.upgrade.UpgradeQueries;
 
 /** The state machine of log 1: decodes requests for the {@link Catalog}, and encodes its answers. */
 public final class CatalogMachine implements ReplicatedStateMachine
@@ -24,7 +25,7 @@ public final class CatalogMachine implements ReplicatedStateMachine
 
     private final Catalog catalog;
     private final Runnable onChange;
-    private final StateLimit rights;
+    private final StateLimit rights = new CatalogRights();
     private final Predicate<String> hasReader;
 
     /** Creates a machine that knows no machine kinds. */
@@ -42,7 +43,6 @@ public final class CatalogMachine implements ReplicatedStateMachine
         this.hasReader = hasReader;
         this.catalog = catalog;
         this.onChange = onChange;
-        rights = new CatalogRights(catalog::onClusterVersion);
     }
 
     @Override
@@ -62,6 +62,11 @@ public final class CatalogMachine implements ReplicatedStateMachine
     @Override
     public void onQuery(final Query query, final Reply reply)
     {
+        if (UpgradeQueries.isOne(query.buffer(), query.offset(), query.length()))
+        {
+            send(answer(Status.OK, "", List.of()), reply);
+            return;
+        }
         final Request request = decode(query.buffer(), query.offset(), query.length());
         final Answer answer = ask(request);
         if (request == null || !request.isEarly(answer) || !query.waitForChange())
@@ -94,14 +99,6 @@ public final class CatalogMachine implements ReplicatedStateMachine
         {
             return pageOf(catalog.page(visible.page().prefix(), visible.page().after(), Integer.MAX_VALUE).stream()
                 .filter(entry -> visible.grants().show(entry.name())).limit(PAGE_LENGTH).toList());
-        }
-        if (request instanceof Request.Upgraded)
-        {
-            return answer(catalog.isUpgraded() ? Status.OK : Status.MALFORMED, "", List.of());
-        }
-        if (request instanceof Request.UpgradedTo upgraded)
-        {
-            return answer(catalog.clusterVersion() >= upgraded.version() ? Status.OK : Status.MALFORMED, "", List.of());
         }
         if (request instanceof Request.Dropped dropped)
         {

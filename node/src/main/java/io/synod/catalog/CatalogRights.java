@@ -3,7 +3,6 @@ package io.synod.catalog;
 
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.IntConsumer;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -14,20 +13,15 @@ import io.synod.StateLimit;
 import io.synod.transport.keys.Grant;
 import io.synod.transport.keys.Grants;
 import io.synod.transport.keys.Party.Right;
+import io.synod.upgrade.UpgradeQueries;
 
 /**
  * Checks what a client with credentials may ask of the catalog. The client sees only the logs that its grants name, and
  * needs the right {@code administer} on a log to change it. Only members may send {@link Update}s, and their requests
  * are not checked.
  */
-record CatalogRights(IntConsumer clusterVersions) implements StateLimit
+final class CatalogRights implements StateLimit
 {
-    @Override
-    public void onClusterVersion(final int version)
-    {
-        clusterVersions.accept(version);
-    }
-
     @Override
     public DirectBuffer authorize(
         final Caller caller,
@@ -36,6 +30,10 @@ record CatalogRights(IntConsumer clusterVersions) implements StateLimit
         final int length,
         final Consumer<String> refusals)
     {
+        if (UpgradeQueries.isOne(buffer, offset, length))
+        {
+            return buffer;
+        }
         final Request request = CatalogMachine.decode(buffer, offset, length);
         final Request allowed = allowed(caller, request);
         if (allowed instanceof Request.Refused refused)
@@ -68,8 +66,7 @@ record CatalogRights(IntConsumer clusterVersions) implements StateLimit
             return caller.prefix().startsWith(page.prefix()) ? new Request.Page(caller.prefix(), page.after()) :
                 new Request.Dropped(List.of());
         }
-        return request instanceof Request.Page || request instanceof Request.Dropped ||
-            request instanceof Request.Upgraded || request instanceof Request.UpgradedTo ? request :
+        return request instanceof Request.Page || request instanceof Request.Dropped ? request :
             new Request.Refused("'" + caller.name() + "' may not send this request to the catalog");
     }
 

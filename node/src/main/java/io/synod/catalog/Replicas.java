@@ -47,11 +47,6 @@ public interface Replicas
         return null;
     }
 
-    /** Called when the catalog knows that all nodes run release 0.2.0 or later. May be called repeatedly. */
-    default void onUpgraded()
-    {
-    }
-
     /** Called when the current catalog shows that no recovery has replaced a replica. May be called repeatedly. */
     default void confirm(final int id)
     {

@@ -9,12 +9,6 @@ import io.synod.transport.keys.Grants;
 /** A command or a query of the catalog. */
 sealed interface Request
 {
-    /** Whether this command must wait until all members are upgraded, as release 0.1.0 would apply it differently. */
-    default boolean needsUpgrade()
-    {
-        return this instanceof Alter || this instanceof OfRecovery;
-    }
-
     /** Whether this query should wait for the catalog to change, instead of getting this answer. */
     default boolean isEarly(final Answer answer)
     {
@@ -30,12 +24,6 @@ sealed interface Request
     /** A command that creates a log. A retry with the same token succeeds again. */
     record Create(String name, LogOptions options, long token) implements Administration
     {
-        @Override
-        public boolean needsUpgrade()
-        {
-            return options.retentionMaxBytes().isPresent() || options.leader().isPresent() ||
-                ImportSource.isUsedBy(options);
-        }
     }
 
     /** A command that replaces a log's options, unless they were altered after the revision that the client read. */
@@ -50,21 +38,6 @@ sealed interface Request
 
     /** A command that only members may submit. */
     record Updates(List<Update> updates) implements Request
-    {
-        @Override
-        public boolean needsUpgrade()
-        {
-            return updates.stream().anyMatch(Update::needsUpgrade);
-        }
-    }
-
-    /** A query that succeeds once all members run release 0.2.0 or later. */
-    record Upgraded() implements Request
-    {
-    }
-
-    /** A query that succeeds if all members are known to have this version of their protocol, or a later one. */
-    record UpgradedTo(int version) implements Request
     {
     }
 

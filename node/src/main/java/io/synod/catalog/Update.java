@@ -6,12 +6,6 @@ import io.synod.LogOptions;
 /** A node's report to the catalog. An update that is repeated or out of date does no harm. */
 sealed interface Update
 {
-    /** As {@link Request#needsUpgrade}. An agent sends such an update only if {@link Catalog#isUpgraded}. */
-    default boolean needsUpgrade()
-    {
-        return this instanceof Locate || this instanceof OfRecovery;
-    }
-
     /** A node reports its zone and its priority. */
     record Locate(int node, Site site) implements Update
     {
@@ -40,10 +34,7 @@ sealed interface Update
     /** A founder (initial voter) of a new log cannot start its replica, so the log's creation fails. */
     record Fail(int id, String cause) implements Update
     {
-        /**
-         * The prefix of {@code cause} if a limit was reached. A prefix is used instead of an error code, because
-         * release 0.1.0 must be able to read this update.
-         */
+        /** The prefix of {@code cause} if a limit was reached. The stored update has no field for an error code. */
         static final String LIMIT = "a full ";
 
         /** Whether a cause reports that a limit was reached. */

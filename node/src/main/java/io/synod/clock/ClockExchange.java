@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.clock;
 
-import java.util.function.IntUnaryOperator;
-
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.NanoClock;
@@ -33,7 +31,6 @@ final class ClockExchange
     private final NanoClock monotonic;
     private final EpochNanoClock wall;
     private final ReplicaView main;
-    private final IntUnaryOperator versions;
     private final ClockChannel channel;
     private boolean hasNews;
 
@@ -55,14 +52,12 @@ final class ClockExchange
         final EpochNanoClock wall,
         final PeerIdentity identity,
         final FrameSink sink,
-        final ReplicaView main,
-        final IntUnaryOperator versions)
+        final ReplicaView main)
     {
         memberId = identity.memberId();
         this.monotonic = monotonic;
         this.wall = wall;
         this.main = main;
-        this.versions = versions;
         channel = new ClockChannel(identity, sink, this::onClock);
         final long longAgoNs = monotonic.nanoTime() - PATIENCE_NS;
         for (int i = 0; i < links.length; i++)
@@ -124,7 +119,7 @@ final class ClockExchange
                 if (nowNs - link.seenNs > INTERVAL_NS)
                 {
                     link.connectedNs = nowNs;
-                    isNewlyAwaited |= !link.clock.isKnown(nowNs) && !isTooOld(peer);
+                    isNewlyAwaited |= !link.clock.isKnown(nowNs);
                 }
                 link.seenNs = nowNs;
             }
@@ -142,8 +137,7 @@ final class ClockExchange
             final Link link = links[peer];
             final boolean isOverdue = !link.clock.hasReadingWithin(2 * INTERVAL_NS, nowNs);
             final long intervalNs = link.isAnswerWanted ? MIN_INTERVAL_NS : isOverdue ? RETRY_INTERVAL_NS : INTERVAL_NS;
-            final boolean isListening =
-                link.isAnswerWanted || main.isHeard(peer) && versions.applyAsInt(peer) >= ClockChannel.SINCE_VERSION;
+            final boolean isListening = link.isAnswerWanted || main.isHeard(peer);
             if (isListening && nowNs - link.sentNs >= intervalNs && send(peer, link, agreedOffsetNs, isOverdue))
             {
                 link.sentNs = nowNs;
@@ -176,13 +170,6 @@ final class ClockExchange
     PeerClock clockOf(final int peer)
     {
         return links[peer].clock;
-    }
-
-    /** Whether a peer runs a release that sends no readings. */
-    boolean isTooOld(final int peer)
-    {
-        final int version = versions.applyAsInt(peer);
-        return version >= 0 && version < ClockChannel.SINCE_VERSION;
     }
 
     /** Whether a peer was connected so recently that its first reading may still be under way. */

@@ -2,7 +2,6 @@
 package io.synod.clock;
 
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntUnaryOperator;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.EpochNanoClock;
@@ -37,8 +36,6 @@ public final class ClusterClock implements ExpiryClock
     {
         /** The node has not known the clocks of a majority since it started. */
         NONE,
-        /** A majority is running, but some of it with a release that sends no readings. */
-        OLD_RELEASES,
         /** The clocks of a majority are known, but cannot show which of them are right. */
         DISPUTE,
         /** A majority agreed at some point since the node started. The monotonic clock has carried its time on. */
@@ -88,14 +85,10 @@ public final class ClusterClock implements ExpiryClock
         publishedOffsetNs = wall.nanoTime() - monotonic.nanoTime();
     }
 
-    /**
-     * Starts to exchange readings with the members of the main log. {@code versions} returns a peer's schema version,
-     * or -1 if that is unknown.
-     */
-    public void connect(
-        final ReplicaView main, final PeerIdentity identity, final FrameSink sink, final IntUnaryOperator versions)
+    /** Starts to exchange readings with the members of the main log. */
+    public void connect(final ReplicaView main, final PeerIdentity identity, final FrameSink sink)
     {
-        exchange = new ClockExchange(monotonic, wall, identity, sink, main, versions);
+        exchange = new ClockExchange(monotonic, wall, identity, sink, main);
         connectedNs = monotonic.nanoTime();
         reviewedNs = connectedNs - REVIEW_INTERVAL_NS;
         logTimeNs = Math.max(logTimeNs, main.decidedTimeNs());
@@ -184,11 +177,11 @@ public final class ClusterClock implements ExpiryClock
             basis = Basis.AGREEMENT;
             offsetNs = readings.peersAgreedOffsetNs();
         }
-        else if (readings.hasMajorityWithOldReleases())
+        else if (hasMajority)
         {
-            basis = hasMajority ? Basis.DISPUTE : Basis.OLD_RELEASES;
+            basis = Basis.DISPUTE;
             offsetNs = guess(ownOffsetNs);
-            pastOffsetNs = hasMajority ? readings.earliestNs() : offsetNs;
+            pastOffsetNs = readings.earliestNs();
         }
         else if (basis != Basis.DISPUTE)
         {
@@ -231,7 +224,7 @@ public final class ClusterClock implements ExpiryClock
         {
             isSettled = false;
         }
-        if (hasClients && (basis == Basis.NONE || basis == Basis.DISPUTE) && replica.role() == Role.LEADER)
+        if (hasClients && basis != Basis.AGREEMENT && replica.role() == Role.LEADER)
         {
             hasUsedUncheckedTime = true;
         }

@@ -11,7 +11,6 @@ final class Readings
     private final int[] members = new int[Long.SIZE];
     private int count;
     private int voters;
-    private int tooOld;
     private boolean isAnyAwaited;
     private long errorNs;
     private long peersAgreedOffsetNs;
@@ -21,7 +20,6 @@ final class Readings
         final long all = exchange.voters();
         voters = MemberSet.size(all);
         count = 0;
-        tooOld = 0;
         isAnyAwaited = false;
         errorNs = 0;
         peersAgreedOffsetNs = PeerClock.NONE;
@@ -37,10 +35,6 @@ final class Readings
                 add(id, peer.offsetNs());
                 errorNs = Math.max(errorNs, peer.errorNs());
                 peersAgreedOffsetNs = Math.max(peersAgreedOffsetNs, peer.agreedOffsetNs());
-            }
-            else if (exchange.isTooOld(id))
-            {
-                tooOld++;
             }
             else
             {
@@ -71,16 +65,10 @@ final class Readings
         return count > voters / 2;
     }
 
-    /** Whether the voters that send no readings would complete a majority. */
-    boolean hasMajorityWithOldReleases()
-    {
-        return count + tooOld > voters / 2;
-    }
-
     /** Whether no further reading can arrive. */
     boolean isComplete()
     {
-        return count + tooOld == voters;
+        return count == voters;
     }
 
     boolean isAnyAwaited()

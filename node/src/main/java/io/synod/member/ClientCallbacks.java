@@ -12,7 +12,6 @@ import io.synod.protocol.Role;
 import io.synod.server.ClientService;
 import io.synod.server.MemberServices;
 import io.synod.session.Claimant;
-import io.synod.transport.PeerAdapter;
 import io.synod.transport.client.ClusterMembers;
 import io.synod.transport.client.MachineMethod;
 import io.synod.transport.client.MemberOrder;
@@ -27,23 +26,16 @@ final class ClientCallbacks implements MemberServices
     private final Member member;
     private final AeronResponseLinks links;
     private final FeatureLevel level;
-    private final PeerAdapter peerAdapter;
     private final GuardedLimit limit;
     private ReplicaParts parts;
     private ReplicaStatus status;
 
-    ClientCallbacks(final Member member, final PeerAdapter peerAdapter, final GuardedLimit limit)
+    ClientCallbacks(final Member member, final GuardedLimit limit)
     {
         this.member = member;
-        this.peerAdapter = peerAdapter;
         this.limit = limit;
         links = member.links;
         level = member.wiring.gate().records().level();
-        if (member.journal.hasSubjects())
-        {
-            // A cluster that was restored from a backup has no other record of that.
-            level.raiseTo(FeatureLevel.RELEASE_1_1);
-        }
     }
 
     /** Call this before the first step. The parts exist only after the service, which needs these callbacks. */
@@ -60,39 +52,15 @@ final class ClientCallbacks implements MemberServices
     }
 
     @Override
-    public boolean hasOlderMember()
+    public boolean allowsRefusals()
     {
-        return (peerAdapter.versionZeroMembers() & status.heard()) != 0;
-    }
-
-    @Override
-    public int clusterVersion()
-    {
-        return level.get();
-    }
-
-    @Override
-    public boolean hasWideWindows()
-    {
-        return level.get() >= FeatureLevel.RELEASE_1_1;
-    }
-
-    @Override
-    public boolean requireSubjects()
-    {
-        return level.require(FeatureLevel.RELEASE_1_1);
-    }
-
-    @Override
-    public boolean requireRefusals()
-    {
-        return level.require(FeatureLevel.RELEASE_2_0);
+        return level.isCurrent();
     }
 
     @Override
     public long sessionOwner()
     {
-        return links.sessionOwner(clusterVersion());
+        return links.owner();
     }
 
     @Override

@@ -43,7 +43,7 @@ final class HistoryWatch
         recorded = member.recorded;
         isNamed = member.config.isNamed();
         reports = member.wiring.reports();
-        channel = new HistoryChannel(identity, member.wiring.peers(), this::versionOf);
+        channel = new HistoryChannel(identity, member.wiring.peers());
         try
         {
             check = new HistoryCheck(replica, channel, recorded.votes(), member.journal.incarnation().digest(),
@@ -54,11 +54,6 @@ final class HistoryWatch
             throw recorded.refuse(fault);
         }
         adapter = new PeerAdapter(identity, check.inbox());
-    }
-
-    private int versionOf(final int peer)
-    {
-        return adapter.versionOf(peer);
     }
 
     void onFrame(final int templateId, final DirectBuffer buffer, final int offset, final int length)

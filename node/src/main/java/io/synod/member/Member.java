@@ -26,7 +26,6 @@ import io.synod.member.membership.MemberControl;
 import io.synod.member.membership.MembersFile;
 import io.synod.member.metrics.MemberMetrics;
 import io.synod.member.metrics.Metric;
-import io.synod.member.peers.FeatureLevel;
 import io.synod.member.peers.NodeRecords;
 import io.synod.member.peers.RecordedJournal;
 import io.synod.member.storage.JournalEntries;
@@ -101,7 +100,6 @@ public final class Member implements AutoCloseable
         // Tell the syncer how much disk space to leave free for snapshots. The replica thread updates the amount later,
         // but the syncer thread may create a segment before the first update.
         journal.syncer().leaveFree(snapshots.store.lackingReserve());
-        snapshots.store.allowFilesIf(() -> wiring.gate().records().level().get() >= FeatureLevel.SNAPSHOT_FILES);
         snapshots.store.beforeEachFile(length -> journal.freeSpaceToTruncate(Math.max(length, SHORT_SNAPSHOT_LENGTH)));
     }
 

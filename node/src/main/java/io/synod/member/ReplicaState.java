@@ -17,11 +17,9 @@ import io.synod.member.config.LiveOptions;
 import io.synod.member.config.MemberConfig;
 import io.synod.member.membership.BootstrapSenders;
 import io.synod.member.membership.KnownMembers;
-import io.synod.member.membership.MembersFile;
 import io.synod.member.membership.MembershipManager;
 import io.synod.member.metrics.MemberMetrics;
 import io.synod.member.metrics.Metric;
-import io.synod.member.peers.FeatureLevel;
 import io.synod.member.storage.MemberSnapshots;
 import io.synod.member.storage.OpenFiles;
 import io.synod.protocol.Ballot;
@@ -63,8 +61,6 @@ final class ReplicaState
     private final RequestAdapter requestAdapter;
     private final ClientService service;
     private final MachinePort machine;
-    private final GuardedLimit limit;
-    private final FeatureLevel level;
     private final RetentionManager retention;
     private final DamageReport damage;
     private final SnapshotAdapter snapshotAdapter;
@@ -86,8 +82,7 @@ final class ReplicaState
         journal = member.journal;
         metrics = member.metrics;
         this.member = member;
-        limit = mailbox == null ? GuardedLimit.none() : mailbox.limit();
-        level = member.wiring.gate().records().level();
+        final GuardedLimit limit = mailbox == null ? GuardedLimit.none() : mailbox.limit();
         links = member.links;
         current = initial.newMembership();
         final PeerIdentity identity = new PeerIdentity(config.peerIdentity(), current);
@@ -99,9 +94,9 @@ final class ReplicaState
         view = replica.view();
         history = new HistoryWatch(member, replica, identity);
         peerAdapter = history.adapter;
-        final ClientCallbacks services = new ClientCallbacks(member, peerAdapter, limit);
-        membership = new MembershipManager(config, replica, member.wiring.streams().peers(), senders, initial,
-            services::hasOlderMember, peerAdapter::versionZeroMembers, snapshots.reports);
+        final ClientCallbacks services = new ClientCallbacks(member, limit);
+        membership = new MembershipManager(
+            config, replica, member.wiring.streams().peers(), senders, initial, snapshots.reports);
         service = new ClientService(replica,
             config.isNamed() ? config.desk() : OpenFiles.limit(config.desk(), OpenFiles.usage(config.directory())),
             links, links, services);
@@ -118,13 +113,14 @@ final class ReplicaState
         retention.expireBy(member.wiring.clock());
         if (!config.isNamed())
         {
-            member.wiring.clock().connect(view, identity, peers, peerAdapter::versionOf);
+            member.wiring.clock().connect(view, identity, peers);
             member.wiring.gate().connect(current);
         }
         snapshotAdapter = new SnapshotAdapter(identity, retention.inbox());
         machine = mailbox == null ? new NoMachine(replica, service.machineAnswers(), identity, peers) :
             new MachineBridge(
-                mailbox, replica, service, identity, peers, peerAdapter::versionOf, level::require, this::hasLease);
+                mailbox, replica, service, identity, peers, peerAdapter::versionOf,
+                version -> member.wiring.gate().records().level().get() >= version, this::hasLease);
         final ReplicaParts parts = new ReplicaParts(replica, current, service, membership, retention, machine);
         status = new ReplicaStatus(member, parts, () -> peerAdapter.refused() + requestAdapter.refused());
         services.connect(parts, status);
@@ -155,18 +151,6 @@ final class ReplicaState
     private long ownerOf(final long sessionId)
     {
         return sessionId > replica.decidedThrough() ? RightsCheck.UNDECIDED : replica.sessions().ownerOf(sessionId);
-    }
-
-    /** Every node is a member of the main log. One that the others have never met is checked when it first arrives. */
-    private void raiseFeatureLevel()
-    {
-        final long members = current.get().members();
-        long met = members;
-        for (int id = MemberSet.first(members); id != MemberSet.NOBODY; id = MemberSet.next(members, id))
-        {
-            met = current.digest(id) == MembersFile.NOT_MET ? MemberSet.without(met, id) : met;
-        }
-        level.onLowestVersion(peerAdapter.lowestVersion(met));
     }
 
     Role role()
@@ -203,8 +187,6 @@ final class ReplicaState
 
     boolean onClientFrame(final DirectBuffer buffer, final int offset, final int length)
     {
-        // The level may have risen while this log was idle.
-        limit.onClusterVersion(level.get());
         return requestAdapter.onFrame(buffer, offset, length);
     }
 
@@ -236,11 +218,6 @@ final class ReplicaState
         retention.release(member.snapshots.released.get());
         readWallClock();
         membership.work(nowNs);
-        if (!config.isNamed() && level.floor() < FeatureLevel.AUTOMATIC_FLOOR)
-        {
-            raiseFeatureLevel();
-        }
-        limit.onClusterVersion(level.get());
         final int machineWork = machine.work(nowNs);
         final int replicaWork = machineWork +
             member.wiring.clock().run(replica, view, nowNs, service.connectionCount() > 0) +

@@ -82,8 +82,7 @@ public final class SynodNode extends MainLog
         this.process = process;
         this.threads = threads;
         local = new NodeMember(process, connector,
-            new CatalogCopy(() -> catalog == null ? null : catalog.catalog(), this::catalogBallot, logs,
-            process.member().wiring().gate().records().level()),
+            new CatalogCopy(() -> catalog == null ? null : catalog.catalog(), this::catalogBallot, logs),
             () -> this.setup);
         process.onFault(() -> process.member().onFault(process.fault()));
         process.onFault(() -> futures().onFault(process.fault()));

@@ -38,9 +38,8 @@ final class GateWatch implements Runnable
         if (gate.refused() != refused)
         {
             refused = gate.refused();
-            alarms.set(AlarmKind.OLD_PEER, refused == MemberSet.EMPTY ? null : "member " + MemberSet.first(refused) +
-                " is below the cluster's feature level " + records.level().floor() +
-                "; to downgrade, see docs/operating/upgrades.md#downgrade");
+            alarms.set(
+                AlarmKind.OLD_PEER, refused == MemberSet.EMPTY ? null : gate.whyRefused(MemberSet.first(refused)));
         }
         if (records.isSaveDue(clock.nanoTime()) && isSaving.compareAndSet(false, true))
         {

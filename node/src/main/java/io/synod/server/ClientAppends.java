@@ -168,8 +168,7 @@ final class ClientAppends
     {
         final Connection connection = connections.served(connectionId);
         if (connection == null || connection.sessionId != sessionId || connection.takenThrough != firstRequestId - 1 ||
-            !throttle.isOff() || services.checksCommands() || services.checkHoldsCommand() ||
-            isTagged && !services.requireSubjects())
+            !throttle.isOff() || services.checksCommands() || services.checkHoldsCommand())
         {
             return 0;
         }
@@ -245,9 +244,8 @@ final class ClientAppends
         final int offset,
         final int length)
     {
-        if (replica.role() != Role.LEADER || isTagged && !services.requireSubjects())
+        if (replica.role() != Role.LEADER)
         {
-            // The member's state then tells the client which of the two is the case.
             return Proposal.NOT_LEADER;
         }
         final DirectBuffer admitted = buffer == null ? null :
@@ -281,7 +279,7 @@ final class ClientAppends
 
     private boolean recordsRefusals(final Connection connection)
     {
-        return connection.version >= MemberState.OUTCOMES_SINCE_VERSION && services.requireRefusals();
+        return connection.version >= MemberState.OUTCOMES_SINCE_VERSION && services.allowsRefusals();
     }
 
     private long offer(
@@ -309,7 +307,7 @@ final class ClientAppends
         final long sessionId, final long requestId, final DirectBuffer list, final int offset, final int length)
     {
         final long result = replica.offerAll(sessionId, requestId, list, offset, length);
-        return result == Proposal.TOO_LONG && services.requirePacking() ?
+        return result == Proposal.TOO_LONG && services.allowsPacking() ?
             replica.offerPacked(sessionId, requestId, list, offset, length) : result;
     }
 

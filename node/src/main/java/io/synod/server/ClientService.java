@@ -244,10 +244,10 @@ public final class ClientService implements RunInbox, DeniedAppends
         final Connection connection = connections.served(connectionId);
         if (connection != null)
         {
-            final ProducerOpening opening = new ProducerOpening(replica, services, claim, nowNs);
+            final ProducerOpening opening = new ProducerOpening(replica, services, claim);
             final LongPredicate reply = result ->
                 result == Proposal.NOT_LEADER ? sendState(connection) : opening.respond(connection, nonce, result);
-            request(connection, new PendingProposal(Kind.SESSION, nonce, () -> opening.propose(nowNs), reply),
+            request(connection, new PendingProposal(Kind.SESSION, nonce, opening::propose, reply),
                 replica.sessions()::isOpen);
         }
     }

@@ -115,7 +115,7 @@ final class DueReplies
         state
             .leader(replica.leaderBallot(), replica.role() == Role.LEADER)
             .limits(config.sessionTimeoutNs(), config.maxCommandLength(), config.maxInFlight())
-            .wideWindow(services.hasWideWindows() ? ClientAppends.wideWindow(config.maxInFlight()) : 0)
+            .wideWindow(ClientAppends.wideWindow(config.maxInFlight()))
             .log(config.durability(), replica.decidedSequence(), isJournalFull)
             .refusal(connection.refusal);
         final ClusterMembers members = services.members();

@@ -18,48 +18,18 @@ import io.synod.transport.client.SnapshotOutcome;
 @FunctionalInterface
 public interface MemberServices
 {
-    /** The first version of the protocol between members that supports producers. */
-    int PRODUCERS_SINCE_VERSION = 4;
-
     void fill(MemberStatus status);
 
-    /**
-     * Whether any member runs a release that rejects entries with subscription positions. If the other members are not
-     * a majority, one entry of that kind would block the log permanently.
-     */
-    default boolean hasOlderMember()
-    {
-        return false;
-    }
-
-    /** Whether all members remember a session's requests as runs, so that clients may have more in flight. */
-    default boolean hasWideWindows()
-    {
-        return false;
-    }
-
-    /** Whether all members know subjects and conditions. If so, older members are refused from now on. */
-    default boolean requireSubjects()
-    {
-        return false;
-    }
-
-    /** As {@link #requireSubjects}, for the entries that record why a command was refused. */
-    default boolean requireRefusals()
+    /** Whether all members know the entries that record why a command was refused. */
+    default boolean allowsRefusals()
     {
         return false;
     }
 
     /** Whether all members read packed batches, which came with the same release as refusals. */
-    default boolean requirePacking()
+    default boolean allowsPacking()
     {
-        return requireRefusals();
-    }
-
-    /** The protocol version that all members have reached; 0 while it is unknown. */
-    default int clusterVersion()
-    {
-        return Integer.MAX_VALUE;
+        return allowsRefusals();
     }
 
     /** The owner of the session being opened, as in {@link Sender#owner}; 0 if any client may use it. */

@@ -18,12 +18,6 @@ record PositionReplies(Replica replica, MemberServices services)
     /** Proposes a position. Returns the slot of the entry, or a code of {@link Proposal}. */
     long propose(final String name, final long nextSequence, final long filterId, final Claimant claimant)
     {
-        // Reject the position while a member's release cannot read it. If the log already has positions, that member is
-        // stuck anyway, and rejecting more would not help.
-        if (services.hasOlderMember() && replica.positions().size() == 0)
-        {
-            return Proposal.OLDER_MEMBER;
-        }
         final DirectBuffer nameBytes = bytes(name);
         final long result = replica.savePosition(nameBytes, 0, nameBytes.capacity(), nextSequence, filterId, claimant);
         if (result == Proposal.NOT_OWNER)

@@ -2,7 +2,6 @@
 package io.synod.server;
 
 import io.synod.protocol.Proposal;
-import io.synod.protocol.Role;
 import io.synod.replica.Replica;
 import io.synod.session.Claimant;
 import io.synod.session.ProducerClaim;
@@ -16,40 +15,27 @@ import io.synod.session.ProducerTable;
  */
 final class ProducerOpening
 {
-    /** How long a request waits for the leader to learn the protocol version of every member. */
-    private static final long VERSION_WAIT_NS = 5_000_000_000L;
-
     private final Replica replica;
     private final MemberServices services;
     private final ProducerClaim claim;
     private final Claimant claimant;
     private final long sessionOwner;
-    private final long arrivedNs;
     /** A code of {@link Proposal}; 0 if the last proposed entry opens the session. */
     private long rejection;
 
     /** Call this while the request is being read, because it captures the sender's credentials. */
-    ProducerOpening(final Replica replica, final MemberServices services, final ProducerClaim claim, final long nowNs)
+    ProducerOpening(final Replica replica, final MemberServices services, final ProducerClaim claim)
     {
         this.replica = replica;
         this.services = services;
         this.claim = claim;
         claimant = services.claimant();
         sessionOwner = services.sessionOwner();
-        arrivedNs = nowNs;
     }
 
     /** Returns the slot of an entry, or a code of {@link Proposal}. */
-    long propose(final long nowNs)
+    long propose()
     {
-        // Check that all members support producers, unless the log already has one. In that case every member has been
-        // upgraded, including those that are down.
-        final int version = services.clusterVersion();
-        if (replica.role() == Role.LEADER && version < MemberServices.PRODUCERS_SINCE_VERSION &&
-            replica.sessions().producers().size() == 0)
-        {
-            return version == 0 && nowNs - arrivedNs < VERSION_WAIT_NS ? Proposal.WINDOW_FULL : Proposal.OLDER_MEMBER;
-        }
         final long result = replica.openProducer(claim, claimant, sessionOwner);
         final boolean isRejected = result == Proposal.STALE_EPOCH || result == Proposal.NOT_OWNER ||
             result == Proposal.PRODUCER_UNKNOWN || result == Proposal.PRODUCER_LIMIT;

@@ -4,7 +4,6 @@ package io.synod.catalog;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -22,8 +21,6 @@ import org.junit.jupiter.api.Test;
 
 import io.synod.Consistency;
 import io.synod.LogOptions;
-import io.synod.SynodException;
-import io.synod.failure.Reason;
 import io.synod.protocol.MemberSet;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
@@ -273,28 +270,6 @@ final class PlannerTest
         logs().forEach(log -> client.alter(log.name(), options -> options.withReplicas(3)).join());
 
         assertEquals(List.of(0L, 5L, 5L, 5L, 0L), perNode(Placement::voters));
-    }
-
-    @Test
-    void newCommandsWaitUntilAllMembersCanApplyThem()
-    {
-        create(1, DEFAULTS.withProperty("synod.owner", "0.1.0 allowed any key"));
-        machine().limit().onClusterVersion(3);
-        submitted.clear();
-        for (final CompletableFuture<?> request : List.of(client.alter("log0", options -> options.withReplicas(5)),
-            client.create("capped", DEFAULTS.withRetentionMaxBytes(1L << 30), false)))
-        {
-            final Throwable failure = assertThrows(CompletionException.class, request::join);
-            assertEquals(Reason.UNSUPPORTED, SynodException.failureOf(failure).orElseThrow().reason());
-        }
-        assertEquals(List.of(), submitted);
-        assertEquals(1, ByteBuffer.wrap(snapshot()).getInt(), "the format that 0.1.0 reads");
-
-        machine().limit().onClusterVersion(4);
-        assertEquals(5, client.alter("log0", options -> options.withReplicas(5)).join().options().replicas());
-
-        restart();
-        assertTrue(catalog.isUpgraded(), "even if a member is down after a restart");
     }
 
     @Test

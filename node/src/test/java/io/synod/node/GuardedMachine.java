@@ -85,12 +85,6 @@ final class GuardedMachine implements ReplicatedStateMachine, StateLimit
     }
 
     @Override
-    public void onClusterVersion(final int version)
-    {
-        clusterVersion = version;
-    }
-
-    @Override
     public void onStart(final int memberId, final long heapBytes)
     {
         // The state takes no heap to speak of.

@@ -30,7 +30,6 @@ final class PendingProposalTest
     private int leader;
     private final Told told = new Told();
     private ClientService service;
-    private boolean hasOlderMember;
     private int changes;
 
     /** Tells nothing but who takes part. */
@@ -40,12 +39,6 @@ final class PendingProposalTest
         public void fill(final MemberStatus status)
         {
             throw new AssertionError("nobody asks");
-        }
-
-        @Override
-        public boolean hasOlderMember()
-        {
-            return hasOlderMember;
         }
 
         /** Proposes a membership with the same members, whatever is wanted. */
@@ -103,20 +96,6 @@ final class PendingProposalTest
         cluster.goOnWithDisk(0);
         pass();
         assertEquals("position 1 billing 1 0", told.last("position"));
-    }
-
-    @Test
-    void anOlderMemberKeepsTheFirstPositionOutOfTheLogButNoLaterOne()
-    {
-        hasOlderMember = true;
-        save(1, "billing", 1);
-        assertEquals("position 1  0 " + Proposal.OLDER_MEMBER, told.last("position"));
-
-        hasOlderMember = false;
-        save(2, "billing", 1);
-        hasOlderMember = true;
-        save(3, "audit", 1);
-        assertEquals("position 3 audit 1 0", told.last("position"));
     }
 
     @Test

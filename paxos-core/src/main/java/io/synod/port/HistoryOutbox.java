@@ -6,9 +6,6 @@ import io.synod.protocol.Votes;
 /** Sends the messages with which members compare their histories. The rules of {@link Outbox} apply. */
 public interface HistoryOutbox
 {
-    /** Whether a peer's release knows these messages. False until a frame from that peer has arrived. */
-    boolean reaches(int peer);
-
     /** Asks a peer what it knows of this member's votes, and for its value of a decided slot. */
     boolean sendHistoryQuery(int to, long nonce, long decidedThrough);
 

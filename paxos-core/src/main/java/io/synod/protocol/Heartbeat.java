@@ -121,12 +121,6 @@ public final class Heartbeat extends LogExtent
         return this;
     }
 
-    /** Clears the fields that members before version 3 of the wire format do not send. */
-    public Heartbeat withoutLink()
-    {
-        return link(0, 0, 0).priority(NOT_READY);
-    }
-
     /**
      * Sets the fields of a <i>standing</i> heartbeat. The sender repeats such a heartbeat only until the receiver has
      * echoed its serial number. It then stays valid as long as the sender's {@link Pulse}s arrive.

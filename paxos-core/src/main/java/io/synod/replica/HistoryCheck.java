@@ -36,7 +36,7 @@ public final class HistoryCheck extends ReplicaPart implements HistoryInbox
     /** The peers whose reports have agreed with the journal. This and the next three fields are {@link MemberSet}s. */
     private long agreeing;
     private long differing;
-    /** The peers that have sent a report, or whose release has none. */
+    /** The peers that have sent a report. */
     private long answered;
     private long due;
     private long nonce;
@@ -148,15 +148,8 @@ public final class HistoryCheck extends ReplicaPart implements HistoryInbox
         final boolean isUnchecked = !MemberSet.contains(agreeing, from);
         if ((isUnchecked || isUncompared(from)) && MemberSet.contains(membership.peersOf(memberId), from))
         {
-            if (!history.reaches(from))
-            {
-                onAnswered(from);
-            }
-            else
-            {
-                due = MemberSet.with(due, from);
-                return !isUnchecked && !isHolding && !isStopped;
-            }
+            due = MemberSet.with(due, from);
+            return !isUnchecked && !isHolding && !isStopped;
         }
         return !isHolding && !isStopped;
     }
@@ -205,10 +198,7 @@ public final class HistoryCheck extends ReplicaPart implements HistoryInbox
         if (ballot >= log.acceptor.promisedBallot() && membership.isVoter(from) &&
             differs(entry.slot(), entry.originBallot(), entry.checksum()))
         {
-            if (history.reaches(from))
-            {
-                history.sendDiverged(from, entry.slot());
-            }
+            history.sendDiverged(from, entry.slot());
             throw diverged(entry.slot(), "the leader, member " + from + ", has");
         }
     }

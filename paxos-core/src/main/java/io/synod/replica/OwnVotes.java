@@ -54,12 +54,9 @@ final class OwnVotes extends ReplicaPart
         int count = 0;
         for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
         {
-            if (history.reaches(peer))
-            {
-                final boolean isSent = history.sendOwnVote(peer, ballot, through);
-                unreported |= isSent ? MemberSet.EMPTY : MemberSet.of(peer);
-                count += isSent ? 1 : 0;
-            }
+            final boolean isSent = history.sendOwnVote(peer, ballot, through);
+            unreported |= isSent ? MemberSet.EMPTY : MemberSet.of(peer);
+            count += isSent ? 1 : 0;
         }
         return count;
     }

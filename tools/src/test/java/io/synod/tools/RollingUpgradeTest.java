@@ -91,7 +91,7 @@ final class RollingUpgradeTest
         appendUnder(2);
         upgrade(2);
         Processes.awaitResult(run -> run.out().lines().filter(
-            line -> line.contains("\"featureLevel\":" + FeatureLevel.RELEASE_2_0)).count() == MEMBERS,
+            line -> line.contains("\"featureLevel\":" + FeatureLevel.CURRENT)).count() == MEMBERS,
             with("status", "--json"));
         appendUnder(0);
 

@@ -11,9 +11,6 @@ public final class ClockChannel extends CountedFrames
 {
     public static final int TEMPLATE_ID = ClockDecoder.TEMPLATE_ID;
 
-    /** Members with an older schema version send no readings, and would count those that they receive as refused. */
-    public static final int SINCE_VERSION = 5;
-
     private static final int KNOWN_FLAGS = 0b1;
 
     private final ClockEncoder encoder = new ClockEncoder();

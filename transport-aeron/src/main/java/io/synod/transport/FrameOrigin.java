@@ -5,10 +5,11 @@ import org.agrona.DirectBuffer;
 
 import io.synod.codecs.peer.FrameHeaderDecoder;
 
-/** Reads who sent a frame between members, without verifying its checksum. Not thread-safe. */
+/** Reads who sent a frame between members. Verifies the checksum only on request. Not thread-safe. */
 public final class FrameOrigin
 {
     private final FrameHeaderDecoder header = new FrameHeaderDecoder();
+    private final FrameChecksum checksum = new FrameChecksum();
     private final MemberIdentity own;
 
     public FrameOrigin(final MemberIdentity own)
@@ -26,6 +27,13 @@ public final class FrameOrigin
         header.wrap(buffer, offset);
         return header.clusterId() == own.clusterId() && FieldRules.isMemberId(senderId()) &&
             senderId() != own.memberId();
+    }
+
+    /** Whether the checksum matches the whole frame. It does so only for messages without a body, like heartbeats. */
+    public boolean isIntact(final int length)
+    {
+        return (int)header.frameChecksum() ==
+            checksum.compute(header.buffer(), header.offset(), length, length, length);
     }
 
     public int senderId()

@@ -50,10 +50,10 @@ public final class HelloAdapter extends CountedFrames
             return FrameError.FLAGS;
         }
         final boolean wantsAnswer = hello.flags().wantsAnswer();
+        final long origin = hello.origin();
         final FrameError members = readKnown();
         if (members == FrameError.NONE)
         {
-            final long origin = frame.version() < HelloDecoder.originSinceVersion() ? 0 : hello.origin();
             inbox.onHello(addresses.senderId(), addresses.header.incarnationDigest(), wantsAnswer, origin, known);
         }
         return members;

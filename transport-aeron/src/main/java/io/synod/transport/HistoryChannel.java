@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport;
 
-import java.util.function.IntUnaryOperator;
-
 import org.agrona.DirectBuffer;
 
 import io.synod.codecs.peer.DivergedDecoder;
@@ -20,8 +18,6 @@ import io.synod.protocol.Votes;
 /** Encodes and decodes the messages of {@link HistoryOutbox}. Allocates only in rare ones. Not thread-safe. */
 public final class HistoryChannel extends CountedFrames implements HistoryOutbox
 {
-    private static final int SINCE_VERSION = 7;
-
     private final HistoryQueryEncoder queryEncoder = new HistoryQueryEncoder();
     private final HistoryQueryDecoder query = new HistoryQueryDecoder();
     private final HistoryReportEncoder reportEncoder = new HistoryReportEncoder();
@@ -30,12 +26,9 @@ public final class HistoryChannel extends CountedFrames implements HistoryOutbox
     private final OwnVoteDecoder vote = new OwnVoteDecoder();
     private final FrameHead head;
     private final FrameCheck check;
-    private final IntUnaryOperator versions;
 
-    /** {@code versions} returns a peer's schema version, as {@link PeerAdapter#versionOf} does. */
-    public HistoryChannel(final PeerIdentity identity, final FrameSink sink, final IntUnaryOperator versions)
+    public HistoryChannel(final PeerIdentity identity, final FrameSink sink)
     {
-        this.versions = versions;
         head = new FrameHead(identity, sink);
         check = new FrameCheck(identity, PeerFormats.HISTORIES);
     }
@@ -44,12 +37,6 @@ public final class HistoryChannel extends CountedFrames implements HistoryOutbox
     {
         return templateId == HistoryQueryDecoder.TEMPLATE_ID || templateId == HistoryReportDecoder.TEMPLATE_ID ||
             templateId == DivergedDecoder.TEMPLATE_ID || templateId == OwnVoteDecoder.TEMPLATE_ID;
-    }
-
-    @Override
-    public boolean reaches(final int peer)
-    {
-        return versions.applyAsInt(peer) >= SINCE_VERSION;
     }
 
     @Override

@@ -18,7 +18,6 @@ import io.synod.protocol.Ballot;
 import io.synod.protocol.Entry;
 import io.synod.protocol.Heartbeat;
 import io.synod.protocol.MembershipDescriptor;
-import io.synod.protocol.Slot;
 
 /** Reads the message of a frame that has passed {@link FrameCheck}. Checks each field, then calls the inbox once. */
 final class MessageReader
@@ -180,12 +179,11 @@ final class MessageReader
         {
             return FrameError.SLOT;
         }
-        final boolean hasFlags = frame.version() >= GapDecoder.flagsSinceVersion();
-        if (hasFlags && !frame.isNewer() && (gap.flags().getRaw() & ~KNOWN_GAP_FLAGS) != 0)
+        if (!frame.isNewer() && (gap.flags().getRaw() & ~KNOWN_GAP_FLAGS) != 0)
         {
             return FrameError.FLAGS;
         }
-        inbox.onGap(from, ballot, expectedSlot, hasFlags && gap.flags().report());
+        inbox.onGap(from, ballot, expectedSlot, gap.flags().report());
         return FrameError.NONE;
     }
 
@@ -245,18 +243,13 @@ final class MessageReader
         }
         final long acceptedThrough = heartbeat.acceptedThrough();
         final long decidedThrough = heartbeat.decidedThrough();
-        final long firstSlotKept =
-            layout.version() >= HeartbeatDecoder.firstSlotKeptSinceVersion() ? heartbeat.firstSlotKept() : Slot.NONE;
+        final long firstSlotKept = heartbeat.firstSlotKept();
         if (!FieldRules.isSlotOrNone(acceptedThrough) || !FieldRules.isSlotOrNone(decidedThrough) ||
             !FieldRules.isSlotOrNone(firstSlotKept))
         {
             return FrameError.SLOT;
         }
 
-        final boolean hasRounds = layout.version() >= HeartbeatDecoder.readRoundSinceVersion();
-        final long readRound = hasRounds ? heartbeat.readRound() : 0;
-        final long answeredRound = hasRounds ? heartbeat.answeredRound() : 0;
-        final long decisionDelayNs = hasRounds ? heartbeat.holdsBackNs() : 0;
         if (!layout.isNewer() && (heartbeat.flags().getRaw() & ~KNOWN_LINK_FLAGS) != 0)
         {
             return FrameError.FLAGS;
@@ -265,22 +258,17 @@ final class MessageReader
             .links(promisedBallot, leaderBallot, heartbeat.heard(),
                 heartbeat.flags().leaderAlive(), heartbeat.flags().quorumConnected())
             .log(chainBallot, acceptedThrough, decidedThrough)
-            .reads(readRound, answeredRound)
+            .reads(heartbeat.readRound(), heartbeat.answeredRound())
             .firstSlotKept(firstSlotKept)
-            .decisionDelay(decisionDelayNs)
+            .decisionDelay(heartbeat.holdsBackNs())
             .lacksSpace(heartbeat.flags().lacksSpace());
-        readLink(layout.version());
+        readLink();
         inbox.onHeartbeat(from, heartbeatRecord);
         return FrameError.NONE;
     }
 
-    private void readLink(final int version)
+    private void readLink()
     {
-        if (version < HeartbeatDecoder.sentNsSinceVersion())
-        {
-            heartbeatRecord.withoutLink();
-            return;
-        }
         final int priority = heartbeat.priority();
         heartbeatRecord
             .link(heartbeat.sentNs(), heartbeat.echoNs(), Math.max(0, heartbeat.sendingLength()))
@@ -334,12 +322,11 @@ final class MessageReader
         {
             return owned;
         }
-        final boolean hasFlags = frame.version() >= HandOverDecoder.flagsSinceVersion();
-        if (hasFlags && !frame.isNewer() && (handOver.flags().getRaw() & ~KNOWN_HAND_OVER_FLAGS) != 0)
+        if (!frame.isNewer() && (handOver.flags().getRaw() & ~KNOWN_HAND_OVER_FLAGS) != 0)
         {
             return FrameError.FLAGS;
         }
-        inbox.onHandOver(from, ballot, hasFlags && handOver.flags().automatic());
+        inbox.onHandOver(from, ballot, handOver.flags().automatic());
         return FrameError.NONE;
     }
 }

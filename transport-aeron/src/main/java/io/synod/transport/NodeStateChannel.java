@@ -13,8 +13,6 @@ import io.synod.codecs.peer.NodeStateEncoder;
 public final class NodeStateChannel extends CountedFrames
 {
     public static final int TEMPLATE_ID = NodeStateDecoder.TEMPLATE_ID;
-    /** Members with an older schema version send no state, and would count those that they receive as refused. */
-    public static final int SINCE_VERSION = 6;
     /** The schema version of this release. */
     public static final int OWN_VERSION = NodeStateDecoder.SCHEMA_VERSION;
 
@@ -58,7 +56,7 @@ public final class NodeStateChannel extends CountedFrames
     private FrameError read(final FrameLayout frame, final NodeState state)
     {
         decoder.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
-        if (frame.version() < SINCE_VERSION || !frame.isNewer() && (decoder.flags().getRaw() & ~KNOWN_FLAGS) != 0)
+        if (!frame.isNewer() && (decoder.flags().getRaw() & ~KNOWN_FLAGS) != 0)
         {
             return FrameError.FLAGS;
         }
@@ -71,9 +69,8 @@ public final class NodeStateChannel extends CountedFrames
         state.doubtEndNs = decoder.doubtEndNs();
         state.doubtLagNs = decoder.doubtLagNs();
         state.featureLevel = decoder.featureLevel();
-        final boolean hasVolumes = frame.version() >= NodeStateDecoder.volumeSinceVersion();
-        state.volume = hasVolumes ? decoder.volume() : 0;
-        state.recordedVolume = hasVolumes ? decoder.recordedVolume() : 0;
+        state.volume = decoder.volume();
+        state.recordedVolume = decoder.recordedVolume();
         state.wantsAnswer = decoder.flags().wantsAnswer();
         return isTime(state.doubtThroughNs) && isTime(state.doubtEndNs) && isTime(state.doubtLagNs) &&
             state.featureLevel >= 0 ? FrameError.NONE : FrameError.RANGE;

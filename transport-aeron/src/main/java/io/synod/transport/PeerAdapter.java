@@ -6,7 +6,6 @@ import org.agrona.DirectBuffer;
 import io.synod.codecs.peer.FrameHeaderDecoder;
 import io.synod.port.Inbox;
 import io.synod.protocol.Ballot;
-import io.synod.protocol.MemberSet;
 
 /**
  * Decodes peers' frames and passes them to the protocol core. Each frame is validated completely first. A valid frame
@@ -16,16 +15,12 @@ import io.synod.protocol.MemberSet;
 public final class PeerAdapter extends CountedFrames
 {
     private final FrameCheck check;
-    private final PeerIdentity identity;
     private final MessageReader reader;
-    /** The members whose last frame had schema version 0. */
-    private long versionZeroMembers;
     /** The schema version of each member's last frame, by member id; 0 before its first frame. */
     private final int[] versions = new int[Ballot.MAX_MEMBER_ID + 1];
 
     public PeerAdapter(final PeerIdentity identity, final Inbox inbox)
     {
-        this.identity = identity;
         check = new FrameCheck(identity, PeerFormats.CORE);
         reader = new MessageReader(identity.memberId(), inbox);
         versions[identity.memberId()] = FrameHeaderDecoder.SCHEMA_VERSION;
@@ -58,12 +53,7 @@ public final class PeerAdapter extends CountedFrames
         {
             final int from = check.senderId();
             versions[from] = check.layout().version();
-            versionZeroMembers = check.layout().version() == 0 ?
-                MemberSet.with(versionZeroMembers, from) : MemberSet.without(versionZeroMembers, from);
-            // After a membership change, reject frames of schema version 0. Their sender does not support such changes,
-            // so its votes would be counted in the wrong quorums.
-            refusal = identity.epoch() > 1 && check.layout().version() == 0 ?
-                FrameError.EPOCH : reader.read(check.layout(), from);
+            refusal = reader.read(check.layout(), from);
         }
         return counted(refusal);
     }
@@ -74,29 +64,9 @@ public final class PeerAdapter extends CountedFrames
         return check.senderId();
     }
 
-    /**
-     * Returns the {@link MemberSet} of the members whose last frame had schema version 0. Those members do not support
-     * the entry that saves a subscription's position.
-     */
-    public long versionZeroMembers()
-    {
-        return versionZeroMembers;
-    }
-
     /** The schema version of a member's last frame; -1 before its first frame. */
     public int versionOf(final int memberId)
     {
-        return versions[memberId] > 0 || MemberSet.contains(versionZeroMembers, memberId) ? versions[memberId] : -1;
-    }
-
-    /** The lowest schema version that the members in a {@link MemberSet} use; 0 if one has sent no frame yet. */
-    public int lowestVersion(final long members)
-    {
-        int lowest = FrameHeaderDecoder.SCHEMA_VERSION;
-        for (int id = MemberSet.first(members); id != MemberSet.NOBODY; id = MemberSet.next(members, id))
-        {
-            lowest = Math.min(lowest, versions[id]);
-        }
-        return lowest;
+        return versions[memberId] > 0 ? versions[memberId] : -1;
     }
 }

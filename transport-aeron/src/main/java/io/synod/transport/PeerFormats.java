@@ -51,23 +51,12 @@ final class PeerFormats
         .with(ReAcceptDecoder.TEMPLATE_ID, ReAcceptDecoder.BLOCK_LENGTH)
         .with(AcceptedDecoder.TEMPLATE_ID, AcceptedDecoder.BLOCK_LENGTH)
         .with(GapDecoder.TEMPLATE_ID, GapDecoder.BLOCK_LENGTH)
-        .grownAt(GapDecoder.TEMPLATE_ID, GapDecoder.flagsSinceVersion(), GapDecoder.flagsEncodingOffset())
         .with(NackDecoder.TEMPLATE_ID, NackDecoder.BLOCK_LENGTH)
         .with(HeartbeatDecoder.TEMPLATE_ID, HeartbeatDecoder.BLOCK_LENGTH)
-        .grownAt(HeartbeatDecoder.TEMPLATE_ID, HeartbeatDecoder.readRoundSinceVersion(),
-            HeartbeatDecoder.readRoundEncodingOffset())
-        .grownAt(HeartbeatDecoder.TEMPLATE_ID, HeartbeatDecoder.sentNsSinceVersion(),
-            HeartbeatDecoder.sentNsEncodingOffset())
-        .grownAt(HeartbeatDecoder.TEMPLATE_ID, HeartbeatDecoder.firstSlotKeptSinceVersion(),
-            HeartbeatDecoder.firstSlotKeptEncodingOffset())
         .with(StandingHeartbeatDecoder.TEMPLATE_ID, STANDING_LENGTH + HeartbeatDecoder.BLOCK_LENGTH)
-        .grownAt(StandingHeartbeatDecoder.TEMPLATE_ID, HeartbeatDecoder.firstSlotKeptSinceVersion(),
-            STANDING_LENGTH + HeartbeatDecoder.firstSlotKeptEncodingOffset())
         .with(FetchDecoder.TEMPLATE_ID, FetchDecoder.BLOCK_LENGTH)
         .withBody(FillDecoder.TEMPLATE_ID, FillDecoder.BLOCK_LENGTH)
-        .with(HandOverDecoder.TEMPLATE_ID, HandOverDecoder.BLOCK_LENGTH)
-        .grownAt(HandOverDecoder.TEMPLATE_ID, HandOverDecoder.flagsSinceVersion(),
-            HandOverDecoder.flagsEncodingOffset());
+        .with(HandOverDecoder.TEMPLATE_ID, HandOverDecoder.BLOCK_LENGTH);
 
     /** The messages for {@link HistoryChannel}. */
     static final FrameFormat HISTORIES = format()
@@ -79,8 +68,7 @@ final class PeerFormats
     /** The messages for {@link HelloAdapter}. */
     static final FrameFormat HELLOS = format()
         .withGroup(HelloDecoder.TEMPLATE_ID, HelloDecoder.BLOCK_LENGTH,
-            HelloDecoder.KnownDecoder.sbeBlockLength(), PeerIdentity.DIGESTS_LENGTH)
-        .grownAt(HelloDecoder.TEMPLATE_ID, HelloDecoder.originSinceVersion(), HelloDecoder.originEncodingOffset());
+            HelloDecoder.KnownDecoder.sbeBlockLength(), PeerIdentity.DIGESTS_LENGTH);
 
     /** The messages for {@link DigestAdapter}. */
     static final FrameFormat STATE_DIGESTS = format()
@@ -121,9 +109,7 @@ final class PeerFormats
     static final FrameFormat CLOCKS = format().with(ClockDecoder.TEMPLATE_ID, ClockDecoder.BLOCK_LENGTH);
 
     /** The messages for {@link NodeStateChannel}. */
-    static final FrameFormat NODE_STATES = format().with(NodeStateDecoder.TEMPLATE_ID, NodeStateDecoder.BLOCK_LENGTH)
-        .grownAt(NodeStateDecoder.TEMPLATE_ID, NodeStateDecoder.volumeSinceVersion(),
-        NodeStateDecoder.volumeEncodingOffset());
+    static final FrameFormat NODE_STATES = format().with(NodeStateDecoder.TEMPLATE_ID, NodeStateDecoder.BLOCK_LENGTH);
 
     private PeerFormats()
     {

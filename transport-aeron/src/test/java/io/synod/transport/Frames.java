@@ -44,18 +44,6 @@ public final class Frames
         return identity(CLUSTER_ID, GROUP_ID, memberId, 0x1000);
     }
 
-    /** A member of the first membership, where those of version 0 still take part. */
-    static PeerAdapter firstReceiver(final Inbox inbox)
-    {
-        final long[] digests = new long[PeerIdentity.DIGESTS_LENGTH];
-        for (int i = 0; i < digests.length; i++)
-        {
-            digests[i] = 0x1000L + i;
-        }
-        return new PeerAdapter(
-            new PeerIdentity(new MemberIdentity(CLUSTER_ID, GROUP_ID, RECEIVER), 1, MEMBERS, digests), inbox);
-    }
-
     static PeerIdentity identity(final long clusterId, final int groupId, final int memberId, final long digestBase)
     {
         final long[] digests = new long[PeerIdentity.DIGESTS_LENGTH];

@@ -28,7 +28,7 @@ final class HistoryChannelTest implements HistoryInbox
     }
 
     private final List<Object> arrived = new ArrayList<>();
-    private final HistoryChannel receiver = new HistoryChannel(Frames.identity(TO), null, peer -> 7);
+    private final HistoryChannel receiver = new HistoryChannel(Frames.identity(TO), null);
 
     @Override
     public void onHistoryQuery(final int from, final long nonce, final long decidedThrough)
@@ -86,7 +86,7 @@ final class HistoryChannelTest implements HistoryInbox
     private byte[] deliver(final Consumer<HistoryChannel> send)
     {
         final byte[][] sent = new byte[1][];
-        send.accept(new HistoryChannel(Frames.identity(Frames.SENDER), NodeMessage.into(sent), peer -> 7));
+        send.accept(new HistoryChannel(Frames.identity(Frames.SENDER), NodeMessage.into(sent)));
         receiver.onFrame(new UnsafeBuffer(sent[0]), 0, sent[0].length, this);
         return sent[0];
     }

@@ -41,11 +41,11 @@ final class NodeStateChannelTest
     }
 
     @Test
-    void aStateOfRelease100HasNoVolumes() throws IOException
+    void aStateOfThePreviousReleaseIsRead() throws IOException
     {
-        assertTrue(deliver(GoldenFile.read(Golden.NODE_STATE, "version6")));
+        assertTrue(deliver(GoldenFile.read(Golden.NODE_STATE, "version7")));
 
-        assertEquals(List.of(3L, 0L, 0L), List.of(got.recordedMark, got.volume, got.recordedVolume));
+        assertEquals(List.of(3L, 8L, 9L), List.of(got.recordedMark, got.volume, got.recordedVolume));
     }
 
     @Test

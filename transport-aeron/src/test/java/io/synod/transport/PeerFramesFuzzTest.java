@@ -29,7 +29,7 @@ class PeerFramesFuzzTest extends FuzzTarget
     private static final MemberIdentity OWN = new MemberIdentity(Frames.CLUSTER_ID, Frames.GROUP_ID, Frames.RECEIVER);
 
     private final RangeInbox inbox = new RangeInbox();
-    private final PeerAdapter core = Frames.firstReceiver(inbox);
+    private final PeerAdapter core = Frames.receiver(inbox);
     private final NodeInbox node = new NodeInbox();
     private final SnapshotAdapter snapshots = new SnapshotAdapter(Frames.identity(Frames.RECEIVER), new Others());
     private final AdmissionAdapter admissions = new AdmissionAdapter(OWN, new Others());
@@ -45,8 +45,7 @@ class PeerFramesFuzzTest extends FuzzTarget
         Stream.of(AdmissionMessage.values()).map(AdmissionMessage::frame).forEach(seeds::add);
         for (final Message message : Message.values())
         {
-            Stream.ofNullable(GoldenFile.read(message, "version0")).forEach(seeds::add);
-            Stream.ofNullable(GoldenFile.read(message, "version1")).forEach(seeds::add);
+            Stream.ofNullable(GoldenFile.read(message, "version7")).forEach(seeds::add);
         }
         return seeds;
     }

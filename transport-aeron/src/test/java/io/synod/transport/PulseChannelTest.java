@@ -50,7 +50,7 @@ final class PulseChannelTest
     @Test
     void aPulseOfTheLastReleaseIsRead() throws IOException
     {
-        assertTrue(deliver(GoldenFile.read(Golden.PULSE, "version4")));
+        assertTrue(deliver(GoldenFile.read(Golden.PULSE, "version7")));
 
         assertEquals(List.of(Frames.SENDER + ": " + describe(pulse(2))), arrived);
     }

@@ -192,18 +192,6 @@ public final class ClusterLogs implements NamedLogs
     }
 
     @Override
-    public CompletableFuture<Boolean> isUpgraded()
-    {
-        return catalog.isUpgraded();
-    }
-
-    @Override
-    public CompletableFuture<Boolean> isUpgradedTo(final int version)
-    {
-        return catalog.isUpgradedTo(version);
-    }
-
-    @Override
     public CompletableFuture<LogSurvivors> findSurvivors(final String name)
     {
         return catalog.recoveries().findSurvivors(name);

@@ -13,7 +13,6 @@ import io.synod.LogOptions;
 import io.synod.catalog.Catalog;
 import io.synod.catalog.CatalogEntry;
 import io.synod.client.logs.ClusterLogs;
-import io.synod.member.peers.FeatureLevel;
 import io.synod.spi.LocalCatalog;
 
 /** Shows a node's copy of the {@link Catalog} to gateways. */
@@ -22,13 +21,10 @@ public final class CatalogCopy implements LocalCatalog
     private final Supplier<Catalog> copy;
     private final LongSupplier leaderBallot;
     private final ClusterLogs logs;
-    private final FeatureLevel level;
 
     /** {@code copy} returns null until the member has started its named logs. */
-    public CatalogCopy(
-        final Supplier<Catalog> copy, final LongSupplier leaderBallot, final ClusterLogs logs, final FeatureLevel level)
+    public CatalogCopy(final Supplier<Catalog> copy, final LongSupplier leaderBallot, final ClusterLogs logs)
     {
-        this.level = level;
         this.copy = copy;
         this.leaderBallot = leaderBallot;
         this.logs = logs;
@@ -56,18 +52,6 @@ public final class CatalogCopy implements LocalCatalog
     public long leaderBallot()
     {
         return leaderBallot.getAsLong();
-    }
-
-    @Override
-    public boolean hasMemberBefore(final int version)
-    {
-        return level.hasMemberBefore(version);
-    }
-
-    @Override
-    public int featureLevel()
-    {
-        return level.get();
     }
 
     @Override

@@ -79,12 +79,6 @@ final class LocalReplicas implements Replicas, Salvage
     }
 
     @Override
-    public void onUpgraded()
-    {
-        manager.context().gate().records().level().raiseTo(Catalog.UPGRADED_VERSION);
-    }
-
-    @Override
     public Site site()
     {
         final int priority = manager.nodesControl().priority(site.priority());

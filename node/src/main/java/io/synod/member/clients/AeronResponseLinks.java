@@ -70,9 +70,6 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
         }
     }
 
-    /** The first version of the peer protocol in which sessions have owners. */
-    private static final int SESSION_OWNERS_SINCE_VERSION = 2;
-
     private final ClientStreams ingress;
     private final TransportConfig config;
     private final ClientIdentity identity;
@@ -135,18 +132,9 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
     }
 
     /** The owner id of the current request's sender; 0 without a key file. */
-    private long owner()
+    public long owner()
     {
         return !config.hasCredentials() ? 0 : sender().owner();
-    }
-
-    /**
-     * The owner id for a session that is being opened. It is 0 if clients without credentials are allowed and the
-     * cluster has older members, because those members reject a session with an owner.
-     */
-    public long sessionOwner(final int clusterVersion)
-    {
-        return ingress.isOpen() && clusterVersion < SESSION_OWNERS_SINCE_VERSION ? 0 : owner();
     }
 
     /**

@@ -2,9 +2,7 @@
 package io.synod.member.membership;
 
 import java.io.IOException;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 
 import org.agrona.DirectBuffer;
 
@@ -70,9 +68,6 @@ public final class MembershipManager implements Admissions, HelloInbox
     private final long leaderTimeoutNs;
     private final long leaderlessRestNs;
     private final int windowSlots;
-    private final BooleanSupplier hasOlderMember;
-    /** The members whose release does not support membership changes, including any that are silent. */
-    private final LongSupplier firstVersionMembers;
     private final Applicants applicants = new Applicants();
     private final MemberStreams streams;
     private int seenEpoch;
@@ -96,13 +91,9 @@ public final class MembershipManager implements Admissions, HelloInbox
         final PeerLinks peers,
         final BootstrapSenders senders,
         final KnownMembers initial,
-        final BooleanSupplier hasOlderMember,
-        final LongSupplier firstVersionMembers,
         final Consumer<Throwable> reports)
     {
         this.reports = reports;
-        this.firstVersionMembers = firstVersionMembers;
-        this.hasOlderMember = hasOlderMember;
         hellos = senders.hellos();
         leaderTimeoutNs = config.replica().timing().leaderTimeoutNs();
         leaderlessRestNs = config.tuning().leaderlessRestNs();
@@ -371,8 +362,7 @@ public final class MembershipManager implements Admissions, HelloInbox
             applicants.restartWait(from, nowNs);
         }
         else if (membership.digest(from) == MembersFile.NOT_MET ||
-            autoReplace && applicants.waitedNs(from, nowNs) >= LOST_NS &&
-            (firstVersionMembers.getAsLong() & MemberSet.without(membership.get().members(), from)) == 0)
+            autoReplace && applicants.waitedNs(from, nowNs) >= LOST_NS)
         {
             change(new MemberOrder(MemberChange.ADMIT, from));
         }
@@ -484,7 +474,7 @@ public final class MembershipManager implements Admissions, HelloInbox
         }
         table.remove(id);
         // The node can delay a removal until the member's replicas of named logs have moved elsewhere. Return
-        // MEMBERSHIP_OLD meanwhile, because clients of all releases retry on that code. Skip this check for the last
+        // MEMBERSHIP_OLD meanwhile, because clients retry on that code. Skip this check for the last
         // voter, as its replicas have nowhere to move: propose() rejects that removal with the real reason.
         final boolean mayGo = table.voters() == MemberSet.EMPTY || control.mayRemove(id);
         return mayGo ? propose(table, MemberSet.NOBODY) : Proposal.MEMBERSHIP_OLD;
@@ -529,10 +519,6 @@ public final class MembershipManager implements Admissions, HelloInbox
         if (table.voters() == MemberSet.EMPTY)
         {
             return Proposal.LEADER_LEAVES;
-        }
-        if (hasOlderMember.getAsBoolean())
-        {
-            return Proposal.OLDER_MEMBER;
         }
         if (atNewAddress != MemberSet.NOBODY && table.isTaken(atNewAddress))
         {

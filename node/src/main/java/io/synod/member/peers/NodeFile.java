@@ -31,9 +31,8 @@ import io.synod.protocol.Votes;
  *   crc 5e1f09aa
  * </pre>
  *
- * Release 1.0.0 takes every line after the fifth for a peer, but ignores further numbers at the end of a line other
- * than {@code starts}. New information goes there, and is 0 where it is missing. The lines of journals precede those of
- * peers and begin with three zeros, which that release reads as "nothing is known of peer 0".
+ * New information goes at the end of a line other than {@code starts}, and is 0 where it is missing. The lines of
+ * journals precede those of peers, and begin with three zeros that mean nothing.
  */
 record NodeFile(
     long digest, StartHistory history, int level, int life, Unchecked unchecked, long witnesses, List<Journal> journals,

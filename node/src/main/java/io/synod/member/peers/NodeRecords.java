@@ -49,7 +49,7 @@ public final class NodeRecords
 
     /**
      * Reads the directory's file, and adds this start to it. Throws if the directory is known to be outdated. {@code
-     * life} is the journal's count of starts, which every release advances.
+     * life} is the journal's count of starts.
      */
     public NodeRecords(
         final Path directory,
@@ -72,14 +72,12 @@ public final class NodeRecords
         }
         saved.peers().forEach(peer -> record(peer.id(), peer.digest(), peer.mark()));
         saved.peers().forEach(peer -> recordVolume(peer.id(), peer.volume()));
-        // A start that the file has missed may be an older release's, and the whole cluster may have gone back with it.
-        if (life == saved.life() + 1)
-        {
-            level.raiseTo(saved.level());
-            saved.peers().forEach(peer -> recordVersion(peer.id(), peer.version()));
-        }
+        level.raiseTo(saved.level());
+        // A peer with an earlier version must be heard again, because the previous release could be downgraded.
+        saved.peers().stream().filter(peer -> peer.version() >= FeatureLevel.CURRENT)
+            .forEach(peer -> recordVersion(peer.id(), peer.version()));
         unchecked.merge(saved.unchecked().throughNs(), saved.unchecked().endNs(), saved.unchecked().lagNs());
-        // Release 1.0.0 records no journals, but its level's life is that of the main one.
+        // If the file has no lines of journals, its level's life is that of the main journal.
         restore(new NodeFile.Journal(RecordedJournal.MAIN_LOG, digest, saved.life(), 0, List.of()));
         saved.journals().forEach(this::restore);
         try
@@ -151,7 +149,7 @@ public final class NodeRecords
         return peerMarks.get(peer);
     }
 
-    /** The schema version that the recorded incarnation of a peer ran last; 0 if it is unknown, or has no marks. */
+    /** The schema version that the recorded incarnation of a peer ran last; 0 if it is unknown. */
     int versionOf(final int peer)
     {
         return peerVersions.get(peer);

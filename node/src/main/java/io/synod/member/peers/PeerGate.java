@@ -7,6 +7,8 @@ import java.util.function.LongConsumer;
 import org.agrona.DirectBuffer;
 
 import io.synod.member.membership.MembersFile;
+import io.synod.protocol.ConfigException;
+import io.synod.protocol.ConfigException.Prospect;
 import io.synod.protocol.MemberSet;
 import io.synod.quorum.CurrentMembership;
 import io.synod.transport.AdmissionAdapter;
@@ -18,10 +20,10 @@ import io.synod.transport.NodeState;
 import io.synod.transport.NodeStateChannel;
 
 /**
- * Filters the frames from peers before any log sees them. It drops those of a peer below the {@link FeatureLevel}'s
- * floor. It also drops a peer's frames until that peer has said what it remembers of this node's directory, so that an
- * outdated directory never votes with a peer that knows better. Only for the replica thread, except where stated. Does
- * not allocate after construction.
+ * Filters the frames from peers before any log sees them. It drops those of a peer below the {@link FeatureLevel}. It
+ * also drops a peer's frames until that peer has said what it remembers of this node's directory, so that an outdated
+ * directory never votes with a peer that knows better. Only for the replica thread, except where stated. Does not
+ * allocate after construction.
  */
 public final class PeerGate
 {
@@ -38,8 +40,8 @@ public final class PeerGate
     private final NodeState state = new NodeState();
     /** Null until the member takes part in the main log. */
     private CurrentMembership membership;
-    /** The peers that are known to send their state. This and the following fields are {@link MemberSet}s. */
-    private long checkable;
+    /** The peers that this node has met. This and the following fields are {@link MemberSet}s. */
+    private long met;
     private long checked;
     private long due;
     private long muted;
@@ -91,11 +93,14 @@ public final class PeerGate
         final long peers = main.peersOf(memberId);
         for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
         {
-            checkable |= records.versionOf(peer) >= NodeStateChannel.SINCE_VERSION ? MemberSet.of(peer) : 0;
+            met |= records.digestOf(peer) != 0 ? MemberSet.of(peer) : 0;
         }
     }
 
-    /** Returns whether a frame may be passed to its log. Throws if the frame proves this directory to be outdated. */
+    /**
+     * Returns whether a frame may be passed to its log. Throws if the frame proves this directory to be outdated, or
+     * shows that the cluster is not ready for this release.
+     */
     public boolean admits(final DirectBuffer buffer, final int offset, final int length)
     {
         if (!origin.wrap(buffer, offset, length))
@@ -104,7 +109,7 @@ public final class PeerGate
             return true;
         }
         final int peer = origin.senderId();
-        final boolean isTooOld = origin.version() < records.level.floor();
+        final boolean isTooOld = origin.version() < records.level.get();
         if (origin.isForMainLog() && isTooOld != MemberSet.contains(muted, peer) &&
             (!isTooOld || isMember(peer, origin.digest())))
         {
@@ -112,22 +117,12 @@ public final class PeerGate
             muted ^= MemberSet.of(peer);
             mute.accept(muted);
         }
-        if (origin.version() < records.versionOf(peer) && origin.isForMainLog() && isMember(peer, origin.digest()))
-        {
-            // Any frame shows a downgrade. Only a state, whose checksum is verified here, shows an upgrade.
-            recordVersion(peer, origin.version() < NodeStateChannel.SINCE_VERSION ? 0 : origin.version());
-        }
         if (isTooOld)
         {
-            refusedLately = MemberSet.with(refusedLately, peer);
+            refuse(peer, length);
             return false;
         }
-        if (origin.version() < NodeStateChannel.SINCE_VERSION)
-        {
-            checkable = MemberSet.without(checkable, peer);
-            return true;
-        }
-        checkable = MemberSet.with(checkable, peer);
+        met = MemberSet.with(met, peer);
         if (origin.templateId() == NodeStateChannel.TEMPLATE_ID)
         {
             onStateFrame(buffer, offset, length);
@@ -139,6 +134,40 @@ public final class PeerGate
         }
         due = MemberSet.with(due, peer);
         return carriesNoVote();
+    }
+
+    /**
+     * Members of the previous release still talk to a peer that is below their floor, and would pass it entries of this
+     * node that it misreads. So this node stops, unless that would leave the cluster without a majority.
+     */
+    private void refuse(final int peer, final int length)
+    {
+        refusedLately = MemberSet.with(refusedLately, peer);
+        if (records.level.floor() < FeatureLevel.PREVIOUS && origin.isForMainLog() && isMember(peer, origin.digest()) &&
+            !isMajorityCurrent() && origin.isIntact(length))
+        {
+            throw new ConfigException(Prospect.LATER, "members: " + whyRefused(peer));
+        }
+    }
+
+    private boolean isMajorityCurrent()
+    {
+        final long voters = membership.voters();
+        int count = 0;
+        for (int id = MemberSet.first(voters); id != MemberSet.NOBODY; id = MemberSet.next(voters, id))
+        {
+            count += id == memberId || versionOf(id) >= FeatureLevel.CURRENT ? 1 : 0;
+        }
+        return 2 * count > MemberSet.size(voters);
+    }
+
+    /** Says why a peer is refused, and what to do. Any thread may call this. */
+    public String whyRefused(final int peer)
+    {
+        return "member " + peer + (records.level.isCurrent() ?
+            " runs an earlier release, and the cluster has completed its upgrade: start that member with 2.0.0" :
+            " runs a release before 1.1.0: upgrade every member to 1.1.0 first, or stop all members and start them " +
+            "with 2.0.0") + ". See docs/operating/upgrades.md";
     }
 
     private boolean carriesNoVote()
@@ -193,18 +222,24 @@ public final class PeerGate
 
     private void updateLevel()
     {
-        int lowest = NodeStateChannel.OWN_VERSION;
+        int lowest = FeatureLevel.CURRENT;
         final long peers = MemberSet.without(membership.get().members(), memberId);
         for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
         {
             // A member that was absent when the cluster formed has no data, and is checked when it first arrives.
             if (membership.digest(peer) != MembersFile.NOT_MET)
             {
-                lowest = Math.min(lowest, isMember(peer, records.digestOf(peer)) ? records.versionOf(peer) : 0);
+                lowest = Math.min(lowest, versionOf(peer));
             }
         }
         levelEpoch = membership.epoch();
-        records.level.onLowestRecorded(lowest);
+        records.level.raiseTo(lowest);
+    }
+
+    /** The version that a member's current incarnation is known to have reached; 0 if it has not been heard. */
+    private int versionOf(final int peer)
+    {
+        return isMember(peer, records.digestOf(peer)) ? records.versionOf(peer) : 0;
     }
 
     /** Sends the states that are due, and returns their number. {@code isActive}: whether the node may have voted. */
@@ -216,6 +251,7 @@ public final class PeerGate
         }
         if (membership == null)
         {
+            refused = refusedLately;
             roundNs = nowNs - INTERVAL_NS;
             sentNs = nowNs - RETRY_NS;
             return 0;
@@ -229,7 +265,7 @@ public final class PeerGate
             roundNs = nowNs;
             refused = refusedLately;
             refusedLately = MemberSet.EMPTY;
-            due |= membership.peersOf(memberId) & checkable;
+            due |= membership.peersOf(memberId) & met;
         }
         if (records.mark() != announcedMark || records.unchecked.throughNs() - announcedUncheckedNs > INTERVAL_NS ||
             records.level.floor() != announcedFloor)
@@ -237,7 +273,7 @@ public final class PeerGate
             announcedFloor = records.level.floor();
             announcedMark = records.mark();
             announcedUncheckedNs = records.unchecked.throughNs();
-            due |= membership.peersOf(memberId) & checkable;
+            due |= membership.peersOf(memberId) & met;
         }
         return due == MemberSet.EMPTY || nowNs - sentNs < RETRY_NS ? 0 : sendDue(nowNs);
     }

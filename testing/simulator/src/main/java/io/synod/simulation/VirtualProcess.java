@@ -161,18 +161,6 @@ abstract class VirtualProcess implements SimExecutor.Owner, NamedLogs
     }
 
     @Override
-    public CompletableFuture<Boolean> isUpgradedTo(final int version)
-    {
-        return isUpgraded();
-    }
-
-    @Override
-    public CompletableFuture<Boolean> isUpgraded()
-    {
-        return CompletableFuture.completedFuture(true);
-    }
-
-    @Override
     public Optional<NanoClock> simulatedClock()
     {
         return Optional.of(world::nowNs);

@@ -21,12 +21,6 @@ record WatchedLimit(StateLimit limit, Consumer<ByteBuffer> refusals) implements 
     }
 
     @Override
-    public void onClusterVersion(final int version)
-    {
-        limit.onClusterVersion(version);
-    }
-
-    @Override
     public DirectBuffer refusalOf(final DirectBuffer buffer, final int offset, final int length)
     {
         final DirectBuffer refusal = limit.refusalOf(buffer, offset, length);

@@ -42,10 +42,9 @@ final class ClockNodes
         boolean isPaused;
         /** How long the monotonic clock has been stopped. */
         long suspendedNs;
-        /** Whether the node acts as a release that knows no readings. */
-        boolean isOld;
+        /** Whether the node neither sends nor takes readings, and so trusts its own clock. */
+        boolean isUnchecked;
         boolean hasClients;
-        int unknownFrames;
 
         private final MemoryJournal journal = new MemoryJournal();
         private final Queue<UnsafeBuffer> frames = new ArrayDeque<>();
@@ -67,8 +66,7 @@ final class ClockNodes
                 journal, new PeerEncoder(identity, sink));
             adapter = new PeerAdapter(identity, replica.inbox());
             clock = new ClusterClock(id, () -> nowNs - suspendedNs, () -> trueNs() + wrongByNs);
-            clock.connect(replica.view(), identity, sink,
-                peer -> Math.min(adapter.versionOf(peer), ClockChannel.SINCE_VERSION - (node(peer).isOld ? 1 : 0)));
+            clock.connect(replica.view(), identity, sink);
         }
 
         void step()
@@ -80,16 +78,12 @@ final class ClockNodes
                 {
                     adapter.onFrame(frame, 0, frame.capacity());
                 }
-                else if (isOld)
-                {
-                    unknownFrames++;
-                }
-                else
+                else if (!isUnchecked)
                 {
                     clock.onFrame(frame, 0, frame.capacity());
                 }
             }
-            if (isOld)
+            if (isUnchecked)
             {
                 replica.doWork(nowNs, trueNs() + wrongByNs);
             }

@@ -248,25 +248,10 @@ public final class ClusterClockTest
     }
 
     @Test
-    void theFirstUpgradedMemberUsesItsOwnClockAndSendsNoReadings()
+    void aLogThatAnUncheckedLeaderHasMovedAheadExpiresNeitherEarlyNorNever()
     {
         final ClockNodes nodes = new ClockNodes(3);
-        nodes.node(1).isOld = true;
-        nodes.node(2).isOld = true;
-
-        nodes.runMs(1000);
-
-        assertEquals(nodes.trueNs(), nodes.node(0).replica.timeNs());
-        assertEquals(nodes.trueNs(), nodes.node(0).clock.expiryTimeNs(nodes.trueNs(), 1));
-        assertEquals(0, nodes.node(1).unknownFrames);
-        assertTrue(nodes.node(0).replica.campaign());
-    }
-
-    @Test
-    void aLogThatAnOldLeaderHasMovedAheadExpiresNeitherEarlyNorNever()
-    {
-        final ClockNodes nodes = new ClockNodes(3);
-        nodes.node(2).isOld = true;
+        nodes.node(2).isUnchecked = true;
         nodes.node(2).wrongByNs = MONTH_NS;
         nodes.runMs(1000);
         nodes.node(2).replica.campaign();

@@ -27,7 +27,6 @@ import io.synod.quorum.CurrentMembership;
 import io.synod.transport.FrameChecksum;
 import io.synod.transport.FrameOrigin;
 import io.synod.transport.MemberIdentity;
-import io.synod.transport.NodeStateChannel;
 import io.synod.transport.PeerEncoder;
 import io.synod.transport.PeerIdentity;
 
@@ -39,8 +38,8 @@ final class GateNodes
     private static final int VERSION_OFFSET = 6;
     private static final int CHECKSUM_OFFSET = 12;
 
-    /** How often each directory has been started, by any release. */
-    final int[] lives = new int[3];
+    /** How often each directory has been started. */
+    final int[] lives = new int[COUNT];
 
     private final Path root;
     private final Node[] nodes = new Node[COUNT];
@@ -54,8 +53,10 @@ final class GateNodes
         final UncheckedTime unchecked = new UncheckedTime();
         final NodeRecords records;
         final PeerGate gate;
-        /** The schema version of its frames, if it acts as an older release; otherwise 0. */
+        /** The schema version of its frames, if that is not the current one; otherwise 0. */
         int oldVersion;
+        /** Whether its frames arrive with an old version, but with the checksum of the current one. */
+        boolean isGarbled;
         boolean isActive = true;
         long votesFrom;
         long muted;
@@ -81,18 +82,27 @@ final class GateNodes
         {
             final UnsafeBuffer frame = new UnsafeBuffer(new byte[headLength]);
             frame.putBytes(0, head, 0, headLength);
-            if (oldVersion != 0)
+            // A node of the previous release does not know that its peers are newer.
+            final boolean isForPrevious = nodes[to] != null && nodes[to].oldVersion == FeatureLevel.PREVIOUS &&
+                !level(to).isCurrent();
+            final int version = oldVersion == 0 && isForPrevious ? FeatureLevel.PREVIOUS : oldVersion;
+            if (version != 0)
             {
-                frame.putShort(VERSION_OFFSET, (short)oldVersion, ByteOrder.LITTLE_ENDIAN);
+                frame.putShort(VERSION_OFFSET, (short)version, ByteOrder.LITTLE_ENDIAN);
                 frame.putInt(CHECKSUM_OFFSET,
                     new FrameChecksum().compute(frame, 0, headLength, headLength, headLength), ByteOrder.LITTLE_ENDIAN);
+            }
+            if (isGarbled)
+            {
+                frame.putShort(VERSION_OFFSET, (short)0);
             }
             return nodes[to] != null && !MemberSet.contains(muted, to) && nodes[to].frames.add(frame);
         }
 
+        /** A node before the previous release is taken to have no gate, and so to accept everything. */
         private boolean hasGate()
         {
-            return oldVersion == 0 || oldVersion >= NodeStateChannel.SINCE_VERSION;
+            return oldVersion == 0 || oldVersion >= FeatureLevel.PREVIOUS;
         }
 
         private void step()
@@ -160,6 +170,16 @@ final class GateNodes
         runSeconds(1);
     }
 
+    /** Starts all nodes with these schema versions. */
+    void startAll(final int... versions)
+    {
+        for (int id = 0; id < COUNT; id++)
+        {
+            start(id).oldVersion = versions[id] == FeatureLevel.CURRENT ? 0 : versions[id];
+        }
+        runSeconds(3);
+    }
+
     Node node(final int id)
     {
         return nodes[id];
@@ -184,6 +204,13 @@ final class GateNodes
     byte[] copy(final int id) throws IOException
     {
         return Files.readAllBytes(directory(id).resolve("node"));
+    }
+
+    /** The level in a node's file, which is what it announces. */
+    int storedLevel(final int id) throws IOException
+    {
+        return Files.readAllLines(directory(id).resolve("node")).stream().filter(line -> line.startsWith("level "))
+            .mapToInt(line -> Integer.parseInt(line.split(" ")[1])).findFirst().orElseThrow();
     }
 
     void revert(final int id, final byte[] copy) throws IOException

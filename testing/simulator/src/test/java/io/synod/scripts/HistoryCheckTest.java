@@ -20,7 +20,6 @@ import io.synod.protocol.Role;
 import io.synod.scripts.HistoryNodes.Frame;
 import io.synod.scripts.HistoryNodes.Node;
 import io.synod.simulator.mutant.TestScript;
-import io.synod.transport.HistoryChannel;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -234,20 +233,6 @@ public final class HistoryCheckTest
             .forEach(node::receive);
 
         assertTrue(node.replica.view().isHeard(0) && node.replica.view().isHeard(1));
-    }
-
-    @Test
-    void aPeerOfAnOlderReleaseIsNeitherAskedNorWaitedFor()
-    {
-        nodes.restart(1).isOld = true;
-        nodes.runMs(500);
-        final int before = nodes.sent.size();
-        nodes.isLost = frame -> frame.from() == 1 && HistoryChannel.takes(frame.templateId());
-        nodes.restart(2);
-
-        assertAllDecide();
-        assertEquals(List.of(), nodes.sent.stream().skip(before)
-            .filter(frame -> frame.to() == 1 && HistoryChannel.takes(frame.templateId()) && !isReport(frame)).toList());
     }
 
     /** Members 1 and 2 decide other values than member 0, which is down and alone could have prevented that. */

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.scripts;
 
-import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -11,7 +10,6 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.codecs.peer.AcceptedDecoder;
-import io.synod.codecs.peer.FrameHeaderDecoder;
 import io.synod.codecs.peer.PrepareDecoder;
 import io.synod.codecs.peer.PromiseDecoder;
 import io.synod.journal.SharedVotes;
@@ -26,7 +24,6 @@ import io.synod.replica.Replica;
 import io.synod.replica.ReplicaConfig;
 import io.synod.role.KnownVotes;
 import io.synod.session.LogState;
-import io.synod.transport.FrameChecksum;
 import io.synod.transport.HistoryChannel;
 import io.synod.transport.MemberIdentity;
 import io.synod.transport.PeerAdapter;
@@ -66,8 +63,6 @@ final class HistoryNodes
         final HistoryCheck check;
         boolean isRunning = true;
         boolean isDiskStalled;
-        /** Whether its frames have the version of release 1.0.0. */
-        boolean isOld;
         /** Whether it has campaigned, promised or acknowledged since its start. */
         boolean hasVoted;
         HistoryFault fault;
@@ -85,14 +80,9 @@ final class HistoryNodes
             final PeerIdentity identity = new PeerIdentity(new MemberIdentity(1, 0, id), membership);
             replica = new Replica(ReplicaConfig.defaults(id, MEMBERS), membership, journal,
                 new PeerEncoder(identity, this::offer), LogState.EMPTY);
-            channel = new HistoryChannel(identity, this::offer, this::versionOf);
+            channel = new HistoryChannel(identity, this::offer);
             check = new HistoryCheck(replica, channel, votes, Memberships.digestOf(id), isNew, 1000L * ++starts);
             adapter = new PeerAdapter(identity, check.inbox());
-        }
-
-        private int versionOf(final int peer)
-        {
-            return adapter.versionOf(peer);
         }
 
         private boolean offer(final int to, final DirectBuffer head, final int headLength, final DirectBuffer body,
@@ -101,12 +91,6 @@ final class HistoryNodes
             final UnsafeBuffer bytes = new UnsafeBuffer(new byte[headLength + bodyLength]);
             bytes.putBytes(0, head, 0, headLength);
             bytes.putBytes(headLength, body, bodyOffset, bodyLength);
-            if (isOld)
-            {
-                bytes.putShort(FrameHeaderDecoder.versionEncodingOffset(), (short)6, ByteOrder.LITTLE_ENDIAN);
-                bytes.putInt(FrameHeaderDecoder.frameChecksumEncodingOffset(), new FrameChecksum().compute(
-                    bytes, 0, headLength, bytes.capacity(), bytes.capacity()), ByteOrder.LITTLE_ENDIAN);
-            }
             final Frame frame = new Frame(id, to, bytes);
             hasVoted |= frame.templateId() == PrepareDecoder.TEMPLATE_ID ||
                 frame.templateId() == PromiseDecoder.TEMPLATE_ID || frame.templateId() == AcceptedDecoder.TEMPLATE_ID;

@@ -226,7 +226,7 @@ public final class LastingOutcomesTest implements ResponseLinks, MemberServices
     }
 
     @Override
-    public boolean requireRefusals()
+    public boolean allowsRefusals()
     {
         return isUpgraded;
     }

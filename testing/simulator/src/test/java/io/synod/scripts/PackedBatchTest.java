@@ -236,7 +236,7 @@ public final class PackedBatchTest implements ResponseLinks, MemberServices
     }
 
     @Override
-    public boolean requirePacking()
+    public boolean allowsPacking()
     {
         return isUpgraded;
     }

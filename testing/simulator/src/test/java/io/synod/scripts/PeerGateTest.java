@@ -13,12 +13,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.clock.UncheckedTime;
-import io.synod.member.peers.FeatureLevel;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.MemberSet;
 import io.synod.simulator.mutant.TestScript;
-import io.synod.transport.NodeStateChannel;
 
+import static io.synod.member.peers.FeatureLevel.CURRENT;
+import static io.synod.member.peers.FeatureLevel.PREVIOUS;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -30,7 +30,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** The rules of {@code docs/internals/peer-gate.md}. */
 public final class PeerGateTest
 {
-    /** Written by release 1.0.0. */
+    private static final int TOO_OLD = PREVIOUS - 1;
+
+    /** A file without versions, volumes and journals. */
     private static final String RELEASED_FILE = """
         synod-node 1
         self a 1a9793c5d
@@ -146,7 +148,7 @@ public final class PeerGateTest
     }
 
     @Test
-    void aDirectoryFromBeforeTheUpgradeDoesNotVote() throws IOException
+    void aDirectoryThatHasLostItsFileDoesNotVote() throws IOException
     {
         final GateNodes nodes = running();
         Files.delete(nodes.directory(2).resolve("node"));
@@ -206,104 +208,129 @@ public final class PeerGateTest
     }
 
     @Test
-    void theLevelReachesPeersAndSurvivesACrash()
+    void theLevelRisesWithTheLastMemberAndSurvivesACrash()
     {
-        final GateNodes nodes = running();
-        nodes.node(0).records.level().onLowestVersion(NodeStateChannel.SINCE_VERSION);
-        nodes.runSeconds(3);
-        nodes.crash(0, 1, 2);
-        final FeatureLevel level = nodes.start(1).records.level();
-        level.onLowestVersion(0);
+        final GateNodes nodes = new GateNodes(root);
+        nodes.startAll(CURRENT, CURRENT, PREVIOUS);
+        assertEquals(0b011, nodes.node(2).votesFrom);
+        assertFalse(nodes.level(0).isCurrent());
 
-        assertEquals(FeatureLevel.AUTOMATIC_FLOOR, level.floor());
+        assertTakesPart(nodes, 2);
+        assertTrue(nodes.level(0).isCurrent());
+
+        nodes.crash(0, 1, 2);
+        nodes.replace(2);
+        assertTrue(nodes.start(1).records.level().isCurrent());
     }
 
     @Test
-    void theLevelIsTheLastVersionOfTheOldestMemberAlsoWhileThatIsDown()
+    void anUpgradedMemberCountsWhileItIsDownAndLaterLearnsTheLevelFromAnyPeer()
     {
-        final GateNodes nodes = running();
-        assertEquals(FeatureLevel.RELEASE_2_0, nodes.level(0).get());
-        nodes.crash(0, 1, 2);
+        final GateNodes nodes = new GateNodes(root);
+        nodes.startAll(CURRENT, CURRENT, PREVIOUS);
+        nodes.crash(1);
         nodes.start(0);
-        assertEquals(FeatureLevel.RELEASE_2_0, nodes.level(0).get());
-
-        nodes.start(2).oldVersion = FeatureLevel.RELEASE_1_0;
+        nodes.start(2);
         nodes.runSeconds(1);
-        nodes.crash(0, 2);
-        nodes.start(0);
+        assertTrue(nodes.level(0).isCurrent());
 
-        assertEquals(FeatureLevel.RELEASE_1_0, nodes.level(0).get());
+        nodes.crash(2);
+        nodes.start(1);
+        nodes.runSeconds(1);
+        assertTrue(nodes.level(1).isCurrent());
     }
 
     @Test
-    void aMemberThatHasNeverBeenHeardCountsAsOld()
+    void aReplacementThatHasNeverBeenHeardCountsAsOld()
     {
-        final GateNodes nodes = running();
+        final GateNodes nodes = new GateNodes(root);
+        nodes.startAll(CURRENT, PREVIOUS, CURRENT);
         nodes.crash(2);
         nodes.replace(2);
         nodes.start(0);
+        nodes.start(1);
         nodes.runSeconds(3);
 
-        assertFalse(nodes.level(0).require(FeatureLevel.RELEASE_1_0));
+        assertFalse(nodes.level(0).isCurrent());
     }
 
     @Test
-    void aDowngradeIsPossibleUntilAFeatureIsRequired()
+    void thePreviousLevelIsAnnouncedOnlyAfterHearingAllMembers() throws IOException
     {
-        final GateNodes nodes = running();
-        nodes.level(0).onLowestVersion(FeatureLevel.RELEASE_1_1);
-        final GateNodes.Node old = nodes.start(2);
-        old.oldVersion = 5;
+        final GateNodes nodes = new GateNodes(root);
+        nodes.start(0);
+        nodes.start(1).oldVersion = PREVIOUS;
         nodes.runSeconds(3);
-        assertEquals(0b011, old.votesFrom);
-        assertFalse(nodes.level(0).require(FeatureLevel.RELEASE_1_0));
+        assertEquals(List.of(0, 0), List.of(nodes.storedLevel(0), nodes.storedLevel(1)));
 
-        assertTakesPart(nodes, 2);
-        assertTrue(nodes.level(0).require(FeatureLevel.RELEASE_1_1));
-        nodes.runSeconds(1);
-        nodes.start(2).oldVersion = FeatureLevel.RELEASE_1_0;
+        nodes.start(2).oldVersion = PREVIOUS;
         nodes.runSeconds(3);
-
-        assertEquals(MemberSet.of(2), nodes.node(1).gate.refused());
-        assertEquals(FeatureLevel.RELEASE_1_1, nodes.level(1).get());
+        assertEquals(PREVIOUS, nodes.storedLevel(0));
     }
 
     @Test
-    void theFileOfRelease100OpensAndItsPeersCountAsOld() throws IOException
+    void aMemberStopsAmongPeersThatAreTooOldAndNamesTheWay() throws IOException
+    {
+        final GateNodes nodes = new GateNodes(root);
+        nodes.startAll(CURRENT, TOO_OLD, TOO_OLD);
+
+        final String message = nodes.node(0).fault.getMessage();
+        assertTrue(message.contains("member 1 runs a release before 1.1.0: upgrade every member to 1.1.0 first, or " +
+            "stop all members and start them with 2.0.0"), message);
+        assertEquals(MemberSet.EMPTY, nodes.node(0).votesFrom);
+        assertEquals(0, nodes.storedLevel(0));
+
+        nodes.startAll();
+        assertTakesPart(nodes, 0);
+        assertTrue(nodes.level(0).isCurrent());
+    }
+
+    @Test
+    void aMemberThatIsTooOldDoesNotStopAnUpgradedMajority()
+    {
+        final GateNodes nodes = new GateNodes(root);
+        nodes.start(0);
+        nodes.start(1);
+        nodes.runSeconds(1);
+        nodes.start(2).oldVersion = TOO_OLD;
+        nodes.runSeconds(3);
+
+        assertNull(nodes.node(0).fault);
+        assertEquals(MemberSet.of(1), nodes.node(0).votesFrom);
+        assertEquals(MemberSet.of(2), nodes.node(0).gate.refused());
+        assertTrue(nodes.node(0).gate.whyRefused(2).contains("upgrade every member to 1.1.0 first"));
+    }
+
+    @Test
+    void aDamagedFrameStopsNoMember()
+    {
+        final GateNodes nodes = new GateNodes(root);
+        nodes.start(0);
+        nodes.start(1).isGarbled = true;
+        nodes.runSeconds(1);
+
+        assertNull(nodes.node(0).fault);
+    }
+
+    @Test
+    void aFileWithAnOldLevelOpensAndIsChecked() throws IOException
     {
         final GateNodes nodes = new GateNodes(root);
         nodes.revert(0, RELEASED_FILE.getBytes(StandardCharsets.US_ASCII));
         nodes.lives[0] = 1;
         nodes.start(0);
-        assertEquals(5, nodes.level(0).get());
 
+        assertEquals(List.of(PREVIOUS, 5), List.of(nodes.level(0).get(), nodes.storedLevel(0)));
         // The file has a mark of member 2, whose directory here is empty.
         assertOutdated(nodes, 2);
-    }
-
-    @Test
-    void aMemberThatIsDownIsNotKnownToBeOlder()
-    {
-        final FeatureLevel level = new FeatureLevel();
-        level.raiseTo(4);
-        level.onLowestVersion(0);
-        assertFalse(level.hasMemberBefore(5));
-
-        level.onLowestVersion(4);
-        assertTrue(level.hasMemberBefore(5));
-
-        level.onLowestVersion(5);
-        assertFalse(level.hasMemberBefore(5));
     }
 
     @Test
     void aMemberBelowTheLevelIsCutOffUntilItIsUpgraded()
     {
         final GateNodes nodes = running();
-        nodes.node(0).records.level().raiseTo(5);
-        nodes.runSeconds(3);
         final GateNodes.Node old = nodes.start(2);
-        old.oldVersion = 4;
+        old.oldVersion = TOO_OLD;
         nodes.runSeconds(1);
         old.votesFrom = MemberSet.EMPTY;
         nodes.node(0).votesFrom = MemberSet.EMPTY;
@@ -313,12 +340,23 @@ public final class PeerGateTest
         assertEquals(MemberSet.of(1), nodes.node(0).votesFrom);
         assertEquals(MemberSet.of(2), nodes.node(0).gate.refused());
 
-        old.oldVersion = 5;
+        old.oldVersion = 0;
         nodes.runSeconds(5);
 
         assertEquals(0b011, old.votesFrom);
         assertEquals(0b110, nodes.node(0).votesFrom);
         assertEquals(MemberSet.EMPTY, nodes.node(0).gate.refused());
+    }
+
+    @Test
+    void thePreviousReleaseIsRefusedOnceAllMembersAreUpgraded()
+    {
+        final GateNodes nodes = running();
+        nodes.start(2).oldVersion = PREVIOUS;
+        nodes.runSeconds(3);
+
+        assertEquals(MemberSet.of(2), nodes.node(0).gate.refused());
+        assertTrue(nodes.node(0).gate.whyRefused(2).contains("start that member with 2.0.0"));
     }
 
     @Test
@@ -334,33 +372,5 @@ public final class PeerGateTest
         nodes.runSeconds(1);
 
         assertEquals(List.of(throughNs, 2L, 3L), List.of(unchecked.throughNs(), unchecked.endNs(), unchecked.lagNs()));
-    }
-
-    @Test
-    void theFirstMemberThatIsUpgradedAfterARollbackOfAllAcceptsItsPeers()
-    {
-        final GateNodes nodes = running();
-        nodes.node(0).records.level().raiseTo(5);
-        nodes.runSeconds(3);
-        nodes.crash(0, 1, 2);
-        IntStream.range(0, 3).forEach(id -> nodes.lives[id]++);
-        nodes.start(1).oldVersion = 4;
-        nodes.start(2).oldVersion = 4;
-
-        assertTakesPart(nodes, 0);
-        assertTakesPart(nodes, 0);
-        assertEquals(0, nodes.level(0).get());
-    }
-
-    @Test
-    void aMemberThatWasRolledBackAloneLearnsTheLevelAgain()
-    {
-        final GateNodes nodes = running();
-        nodes.node(0).records.level().raiseTo(5);
-        nodes.runSeconds(3);
-        nodes.lives[0]++;
-
-        assertTakesPart(nodes, 0);
-        assertEquals(5, nodes.level(0).floor());
     }
 }

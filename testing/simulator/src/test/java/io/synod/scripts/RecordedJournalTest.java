@@ -62,7 +62,7 @@ public final class RecordedJournalTest
     }
 
     @Test
-    void theFileOfRelease100ShowsAnEarlierLifeToo() throws IOException
+    void aFileWithoutJournalsShowsAnEarlierLifeToo() throws IOException
     {
         ChecksummedText.store(directory, "node", new StringBuilder(
             "synod-node 1\nself a 1a9793c5d\nstarts 1a9793c5d\nlevel 5 4\ndoubt 0 0 0\nwitnesses 0\n"));

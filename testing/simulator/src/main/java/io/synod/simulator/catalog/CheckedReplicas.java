@@ -114,12 +114,6 @@ final class CheckedReplicas implements Replicas, Salvage
     }
 
     @Override
-    public void onUpgraded()
-    {
-        replicas.onUpgraded();
-    }
-
-    @Override
     public void alter(final CatalogEntry entry)
     {
         replicas.alter(entry);

@@ -18,12 +18,12 @@ import io.synod.machine.TrialRestore;
 import io.synod.member.MemberHost;
 import io.synod.member.config.MemberConfig;
 import io.synod.member.metrics.MemberMetrics;
+import io.synod.member.peers.FeatureLevel;
 import io.synod.process.NodeCore;
 import io.synod.process.NodeStorage;
 import io.synod.protocol.InvariantViolation;
 import io.synod.simulator.check.Violation;
 import io.synod.simulator.environment.CrashNow;
-import io.synod.transport.NodeStateChannel;
 import io.synod.transport.aeron.Sleeper;
 import io.synod.transport.client.MachineMethod;
 
@@ -69,7 +69,7 @@ public final class RunningNode
         if (node.catalogNode == null)
         {
             // The cluster was formed before the run began, so its members know each other's release.
-            storage.records().level().raiseTo(NodeStateChannel.OWN_VERSION);
+            storage.records().level().raiseTo(FeatureLevel.CURRENT);
         }
         final NodeCore.Services services = new NodeCore.Services(transport, MemberMetrics.unshared(node.disks),
             node.volume, new Sleeper(), new Sleeper(), HEAP_BYTES, this::onReport, this::onFault,

@@ -101,7 +101,7 @@ public final class SimNetwork extends SimPart
 
     /**
      * Lets members measure round trips, report priorities and count all traffic as proof that a peer is alive. Without
-     * this call they treat each other as running an older release without these features.
+     * this call, every link stays as it is before its first echo, so that runs also cover the rules for that time.
      */
     public void measure()
     {

@@ -24,7 +24,7 @@ import io.synod.transport.PeerAdapter;
  * frames. Frames are only lost when a member dies.
  * <p>
  * Heartbeats bypass the stream, and are not resent if they are lost. If commands are small and no packets are lost,
- * some seeds queue heartbeats in the stream instead, as older releases do.
+ * some seeds queue heartbeats in the stream instead, as members do until the stream for heartbeats has connected.
  */
 public final class SimPipes extends SimPart
 {

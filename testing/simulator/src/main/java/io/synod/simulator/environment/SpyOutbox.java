@@ -94,7 +94,8 @@ public record SpyOutbox(
     public boolean sendHeartbeat(final int to, final Heartbeat heartbeat)
     {
         crashPoint.onCall();
-        return outbox.sendHeartbeat(to, network.isMeasured() ? heartbeat : heartbeat.withoutLink());
+        return outbox.sendHeartbeat(
+            to, network.isMeasured() ? heartbeat : heartbeat.link(0, 0, 0).priority(Heartbeat.NOT_READY));
     }
 
     @Override

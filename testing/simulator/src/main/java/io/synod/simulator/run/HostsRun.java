@@ -10,11 +10,9 @@ import java.util.stream.IntStream;
 
 import io.synod.journal.memory.BlockStorage;
 import io.synod.member.config.StartRules;
-import io.synod.member.membership.MembersFile;
 import io.synod.member.peers.DataVolume;
 import io.synod.member.peers.FeatureLevel;
 import io.synod.protocol.MemberSet;
-import io.synod.quorum.CurrentMembership;
 import io.synod.simulator.catalog.CatalogNode;
 import io.synod.simulator.catalog.CatalogUser;
 import io.synod.simulator.catalog.WholeNodes;
@@ -27,7 +25,6 @@ import io.synod.simulator.cluster.SimReport;
 import io.synod.simulator.environment.EventQueue;
 import io.synod.simulator.plan.NodeSettings;
 import io.synod.simulator.plan.SimRandom;
-import io.synod.transport.NodeStateChannel;
 
 /**
  * A run of {@link WholeNodes} with the faults of machines and their operators, one after another, while clients
@@ -49,7 +46,7 @@ public final class HostsRun
 
     private final WholeNodes whole;
     private final SimRandom random;
-    /** The node that passes for release 1.0; null if there is none. */
+    /** The node that passes for the previous release; null if there is none. */
     private SimNode older;
 
     private HostsRun(final WholeNodes whole, final SimRandom random)
@@ -101,8 +98,10 @@ public final class HostsRun
     private void form()
     {
         final long founders = MemberSet.ofFirst(whole.settings.nodes());
-        final StartRules rules = new StartRules(false, false, random.chance(0.5), 0);
+        final boolean isMajorityEnough = random.chance(0.5);
         older = random.chance(0.4) ? random.pick(members()).node : null;
+        // A cluster that formed without the older node would refuse it.
+        final StartRules rules = new StartRules(false, false, isMajorityEnough && older == null, 0);
         for (final CatalogNode node : whole.machines)
         {
             node.node.isOlderRelease = node.node == older;
@@ -130,7 +129,7 @@ public final class HostsRun
             older = null;
         }
         await("N3", "the feature level does not rise", () -> members().stream()
-            .allMatch(node -> node.isRunning() && levelOf(node) == NodeStateChannel.OWN_VERSION));
+            .allMatch(node -> node.isRunning() && levelOf(node) == FeatureLevel.CURRENT));
     }
 
     private static int levelOf(final CatalogNode node)
@@ -272,15 +271,12 @@ public final class HostsRun
         }
     }
 
-    /** A node that the cluster has formed without does not count until it is admitted. */
     private void checkLevel()
     {
-        final CurrentMembership nodes = whole.checker.membershipOf(MAIN_LOG);
-        if (older != null && nodes != null && nodes.epoch() == 1 &&
-            nodes.digest(older.memberId) != MembersFile.NOT_MET)
+        if (older != null)
         {
             whole.machines.forEach(node -> Violation.check(
-                node.node == older || !node.isRunning() || levelOf(node) <= FeatureLevel.RELEASE_1_0, "N3",
+                node.node == older || !node.isRunning() || levelOf(node) <= FeatureLevel.PREVIOUS, "N3",
                 "node {} would use features that node {} lacks", node.id, older.memberId));
         }
     }

@@ -80,7 +80,7 @@ final class ClientRulesMutantTest
         Mutant.of("A refused atomic append stores its other commands", REFUSAL, APPENDS,
             "substitute == null || count > 1", "substitute == null"),
         Mutant.of("Refusals are recorded while a member is older", REFUSAL, APPENDS,
-            " && services.requireRefusals()", ""),
+            " && services.allowsRefusals()", ""),
         Mutant.of("Expired sessions are kept for ever", "protocol.md, expired sessions", "session/SessionTable.java",
             "expired.prune(entry.timeNs());", ""));
 

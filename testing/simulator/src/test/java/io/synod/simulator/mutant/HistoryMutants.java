@@ -34,7 +34,6 @@ final class HistoryMutants
         Mutant.of("A peer that is down is waited for forever", "14.3", CHECK, "step.nowNs() >= holdEndNs", "false"),
         Mutant.of("A report for an earlier start counts", "14.3", CHECK, " || queryNonce != nonce", ""),
         Mutant.of("A heartbeat that has waited is dropped", "14.3", INBOX, "onHeartbeat(peer, waiting[peer]);", ""),
-        Mutant.of("A peer of an older release is waited for", "14.3", CHECK, "!history.reaches(from)", "false"),
         Mutant.of("Only the higher decided slot is compared", "14.4", CHECK,
             "Math.min(decidedThrough, log.decidedThrough())", "decidedThrough"),
         Mutant.of("A member outlasts a value of a later ballot", "14.4", CHECK, "isLeftBehind || ", ""),

@@ -35,7 +35,7 @@ class HostMutantTest
         Mutant.of("Quick restarts on an empty mount point add up to a replacement", "N2",
             "member/MemberHost.java", "nanoTime() + DataVolume.CHECK_NS;", "nanoTime();"),
         Mutant.of("A member that has not been heard counts as upgraded", "N3",
-            GATE, "records.versionOf(peer) : 0);", "records.versionOf(peer) : lowest);"));
+            GATE, "records.versionOf(peer) : 0;", "records.versionOf(peer) : FeatureLevel.CURRENT;"));
 
     private static final Mutant NO_GRACE = Mutant.of("The main log gets no grace in an overload", "V12",
         "process/DutyCycle.java", "main.useGraceOf(named.pulses());", "");

@@ -16,9 +16,9 @@ class PackingMutantTest
 {
     private static final String RULE = "producers.md, packed batches";
     private static final List<Mutant> MUTANTS = List.of(
-        Mutant.of("No batch is packed", RULE, "server/ClientAppends.java", "services.requirePacking()", "false"),
+        Mutant.of("No batch is packed", RULE, "server/ClientAppends.java", "services.allowsPacking()", "false"),
         Mutant.of("A batch is packed while a member is older", RULE, "server/ClientAppends.java",
-            " && services.requirePacking()", ""),
+            " && services.allowsPacking()", ""),
         Mutant.of("Other commands join a packed batch", RULE, "replica/Leader.java",
             "closeBatch(); // A packed batch", "//"),
         Mutant.of("A shared header counts as one request", RULE, "session/SessionTable.java",
