@@ -15,6 +15,7 @@ module io.synod.api
         io.synod.etcd, io.synod.jdbc, io.synod.journal, io.synod.kafka, io.synod.machines, io.synod.micrometer,
         io.synod.node, io.synod.partitions, io.synod.services, io.synod.simulator, io.synod.spring, io.synod.tools,
         io.synod.transport, io.synod.xa, io.synod.zookeeper;
+    exports io.synod.support.upgrade to io.synod.node, io.synod.services;
     exports io.synod.system to
         io.synod.journal, io.synod.machines, io.synod.node, io.synod.partitions, io.synod.tools, io.synod.transport;
 

@@ -25,7 +25,6 @@ final class AnswerGate
     private final MachineHealth health;
     private final Replica replica;
     private final ReplicaView view;
-    private final DigestLinks links;
     private long stateId;
     /** The end of the leader's log when this member first heard from a leader. */
     private long leadersSlot;
@@ -35,11 +34,10 @@ final class AnswerGate
     private long workedNs;
     private boolean isSettled;
 
-    AnswerGate(final ApplierMailbox mailbox, final Replica replica, final DigestLinks links)
+    AnswerGate(final ApplierMailbox mailbox, final Replica replica)
     {
         this.mailbox = mailbox;
         this.replica = replica;
-        this.links = links;
         health = mailbox.health();
         view = replica.view();
     }
@@ -77,10 +75,10 @@ final class AnswerGate
         {
             waitingSinceNs = nowNs;
         }
+        final int peers = MemberSet.size(MemberSet.without(view.membership().members(), replica.memberId()));
         final int majority = MemberSet.size(view.membership().members()) / 2 + 1;
         final boolean isEmpty = (caughtUp == null ? replica.decidedSequence() : caughtUp.sequence()) == 0;
-        final boolean isOpen =
-            isEmpty || links.comparablePeers() - health.agreeing < majority || nowNs - waitingSinceNs >= WAIT_NS;
+        final boolean isOpen = isEmpty || peers - health.agreeing < majority || nowNs - waitingSinceNs >= WAIT_NS;
         // Without a leader, the gate opens only for the time being, so that an isolated member can serve stale reads.
         isSettled = isOpen && caughtUp != null;
         return setOpen(isOpen) || isSettled ? 1 : 0;

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.applier;
 
-import java.util.function.IntUnaryOperator;
-
 import org.agrona.DirectBuffer;
 
 import io.synod.protocol.MemberSet;
@@ -15,7 +13,6 @@ import io.synod.transport.FrameSink;
 import io.synod.transport.PeerAdapter;
 import io.synod.transport.PeerIdentity;
 import io.synod.transport.SampleChannel;
-import io.synod.transport.SampleInbox;
 import io.synod.transport.StateDigests;
 
 /**
@@ -31,29 +28,19 @@ final class DigestLinks
     private final ReplicaView view;
     private final CurrentMembership membership;
     private final int memberId;
-    private final IntUnaryOperator versions;
     private final DigestEncoder encoder;
     private final DigestAdapter adapter;
     private final SampleChannel samples;
     private final long[] digests = new long[StateDigests.MAX_DIGESTS];
-    /** The peers that understand samples, and that have a link to this member in both directions. */
+    /** The peers that have a link to this member in both directions. */
     private long linked = MemberSet.EMPTY;
-    /** The peers whose releases have no samples. */
-    private long older = MemberSet.EMPTY;
     private boolean isSampleLost;
     private long exchangedNs = Long.MIN_VALUE / 2;
 
-    /** {@code versions} returns a peer's schema version, or a negative number if that is not known. */
-    DigestLinks(
-        final ApplierMailbox mailbox,
-        final ReplicaView view,
-        final PeerIdentity identity,
-        final FrameSink sink,
-        final IntUnaryOperator versions)
+    DigestLinks(final ApplierMailbox mailbox, final ReplicaView view, final PeerIdentity identity, final FrameSink sink)
     {
         this.mailbox = mailbox;
         this.view = view;
-        this.versions = versions;
         health = mailbox.health();
         membership = view.currentMembership();
         memberId = identity.memberId();
@@ -81,16 +68,10 @@ final class DigestLinks
         final long members = membership.get().members();
         final long before = linked;
         linked = MemberSet.EMPTY;
-        older = MemberSet.EMPTY;
         final long peers = MemberSet.without(members, memberId);
         for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
         {
-            final int version = versions.applyAsInt(peer);
-            if (version >= 0 && version < SampleInbox.SINCE_VERSION)
-            {
-                older = MemberSet.with(older, peer);
-            }
-            else if (version >= 0 && view.isHeard(peer) && MemberSet.contains(view.heardBy(peer), memberId))
+            if (view.isHeard(peer) && MemberSet.contains(view.heardBy(peer), memberId))
             {
                 linked = MemberSet.with(linked, peer);
             }
@@ -110,12 +91,6 @@ final class DigestLinks
     long restNs()
     {
         return isSampleLost ? RETRY_NS : Replica.UNTIL_WOKEN;
-    }
-
-    /** The number of peers that may send samples. */
-    int comparablePeers()
-    {
-        return MemberSet.size(MemberSet.without(membership.get().members(), memberId) & ~older);
     }
 
     /** Sends a {@link DigestMessage} to all peers. */

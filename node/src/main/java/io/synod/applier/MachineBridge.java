@@ -88,11 +88,11 @@ public final class MachineBridge implements MachinePort
             service.machineAnswers().onMachineAnswer(connectionId, nonce, result, answer, offset, length);
         queries = new PendingQueries(replica, mailbox, client -> service.isConnected(client), queryAnswers, hasLease);
         outbox.directHandler(onMessage);
-        links = new DigestLinks(mailbox, replica.view(), identity, sink, versions);
-        gate = new AnswerGate(mailbox, replica, links);
+        links = new DigestLinks(mailbox, replica.view(), identity, sink);
+        gate = new AnswerGate(mailbox, replica);
         watch = new MachineWatch(
             mailbox, replica, (connectionId, nonce) -> service.machineAnswers().onQueryRunning(connectionId, nonce));
-        skips = new SkipExchange(mailbox, replica.view(), identity, sink, versions);
+        skips = new SkipExchange(mailbox, replica.view(), identity, sink);
         rollout = new VersionRollout(mailbox, replica, identity, sink, versions, requireLevel);
     }
 

@@ -4,7 +4,6 @@ package io.synod.applier;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntUnaryOperator;
 
 import org.agrona.DirectBuffer;
 
@@ -30,7 +29,6 @@ final class SkipExchange
     private final ApplierMailbox mailbox;
     private final ReplicaView view;
     private final int memberId;
-    private final IntUnaryOperator versions;
     private final SkipChannel channel;
     /** For each step that this member does not skip yet, the peers that do. */
     private final Map<MachineStep, Long> skippers = new HashMap<>();
@@ -43,15 +41,10 @@ final class SkipExchange
     private long releaseNs;
 
     SkipExchange(
-        final ApplierMailbox mailbox,
-        final ReplicaView view,
-        final PeerIdentity identity,
-        final FrameSink sink,
-        final IntUnaryOperator versions)
+        final ApplierMailbox mailbox, final ReplicaView view, final PeerIdentity identity, final FrameSink sink)
     {
         this.mailbox = mailbox;
         this.view = view;
-        this.versions = versions;
         memberId = identity.memberId();
         channel = new SkipChannel(identity, sink);
     }
@@ -122,7 +115,7 @@ final class SkipExchange
         final long peers = view.currentMembership().peersOf(memberId) & ~told;
         for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
         {
-            if (view.isHeard(peer) && versions.applyAsInt(peer) >= SkipChannel.SINCE_VERSION && send(peer, stored))
+            if (view.isHeard(peer) && send(peer, stored))
             {
                 told = MemberSet.with(told, peer);
             }

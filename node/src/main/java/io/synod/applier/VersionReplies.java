@@ -55,10 +55,10 @@ public class VersionReplies implements VersionInbox
         return true;
     }
 
-    /** The peer schema of a member that has sent a poll or an answer. */
-    int levelOf(final int member)
+    /** Whether a member that has sent a poll or an answer runs this release. */
+    boolean isUpgraded(final int member)
     {
-        return VersionedPart.NEWEST_LEVEL;
+        return true;
     }
 
     final Report reportOf(final VersionedPart part, final int leader)
@@ -69,7 +69,7 @@ public class VersionReplies implements VersionInbox
     /** The hash by which this member and another compare their code. */
     final long hashFor(final VersionedPart part, final int member)
     {
-        return part.schemaHash(levelOf(member));
+        return (isUpgraded(member) ? part.current() : part.previous()).hash();
     }
 
     @Override

@@ -22,6 +22,9 @@ import io.synod.transport.PeerIdentity;
  */
 public final class VersionRollout extends VersionReplies
 {
+    /** The peer schema from which members can run {@link VersionedPart#current}. */
+    private static final int UPGRADED_SCHEMA = 8;
+
     private static final long ROUND_NS = 1_000_000_000L;
 
     /** While a new log's first command may be waiting, silent members are asked again at this interval. */
@@ -221,18 +224,13 @@ public final class VersionRollout extends VersionReplies
         final long silent = tally.silent(view.membership().members());
         for (int id = MemberSet.first(silent); id != MemberSet.NOBODY; id = MemberSet.next(silent, id))
         {
-            final int schemaVersion = schemaVersions.applyAsInt(id);
             if (id == replica.memberId())
             {
                 tally.onReport(id, reportOf(tally.part, id), hashFor(tally.part, id));
             }
-            else if (schemaVersion >= SINCE_VERSION)
+            else if (schemaVersions.applyAsInt(id) >= 0)
             {
                 sent += channel.sendVersionPoll(id, new Poll(ballot, round, tally.part.key())) ? 1 : 0;
-            }
-            else if (schemaVersion >= 0)
-            {
-                tally.onReport(id, UNVERSIONED, 0);
             }
         }
         return sent;
@@ -274,36 +272,29 @@ public final class VersionRollout extends VersionReplies
     }
 
     @Override
-    int levelOf(final int member)
+    boolean isUpgraded(final int member)
     {
-        return member == replica.memberId() ? VersionedPart.NEWEST_LEVEL : schemaVersions.applyAsInt(member);
+        return member == replica.memberId() || schemaVersions.applyAsInt(member) >= UPGRADED_SCHEMA;
     }
 
-    /** Whether all replicas can run an activation for a level. Only the feature level speaks for a silent one. */
-    private boolean isReached(final int level)
+    /** The feature level also speaks for silent replicas, and for members that may get a replica later. */
+    private boolean areAllUpgraded()
     {
         final long members = view.membership().members();
-        boolean isAnySilent = false;
         for (int id = MemberSet.first(members); id != MemberSet.NOBODY; id = MemberSet.next(members, id))
         {
-            if (levelOf(id) >= 0 && levelOf(id) < level)
+            if (schemaVersions.applyAsInt(id) >= 0 && !isUpgraded(id))
             {
                 return false;
             }
-            isAnySilent |= levelOf(id) < 0;
         }
-        // Release 1.0.0 has activated its format without raising the floor, and a later version must not go back.
-        return requireLevel.test(level) || level == VersionedPart.FORMAT_2_LEVEL && !isAnySilent;
+        return requireLevel.test(UPGRADED_SCHEMA);
     }
 
     private int propose(final VersionTally tally)
     {
-        int level = VersionedPart.NEWEST_LEVEL;
-        while (level > VersionedPart.BASE_LEVEL && !(tally.part.isNewIn(level) && isReached(level)))
-        {
-            level--;
-        }
-        final long result = replica.activateVersion(tally.part.activation(level));
+        final VersionedPart.Definition definition = areAllUpgraded() ? tally.part.current() : tally.part.previous();
+        final long result = replica.activateVersion(definition.activation());
         isWindowFull |= result == Proposal.WINDOW_FULL;
         tally.isProposed = result > 0;
         if (tally.isProposed)

@@ -34,8 +34,8 @@ public final class AnswerCache
     private static final int SEQUENCE_OFFSET = 8;
     private static final int HEADER_LENGTH = 16;
 
-    /** The longest answer in a snapshot of version 2 (see {@link ApplierState}), which older releases can read. */
-    static final int SHORT_LENGTH = 16 << 10;
+    /** A session's byte limit allows a whole window of answers with this length. */
+    private static final int SHORT_LENGTH = 16 << 10;
 
     /** The minimum of a session's byte limit. */
     private static final int MIN_LIMIT = 1 << 24;
@@ -273,12 +273,6 @@ public final class AnswerCache
         }
     }
 
-    /** Whether a result of {@link #copy} has an answer longer than {@link #SHORT_LENGTH}. */
-    static boolean hasLongAnswer(final DirectBuffer copy)
-    {
-        return longestRecord(copy) > HEADER_LENGTH + SHORT_LENGTH;
-    }
-
     /** Reads and validates the result of {@link #copy}. */
     static DirectBuffer read(final DataInputStream in) throws IOException
     {
@@ -289,35 +283,32 @@ public final class AnswerCache
             throw new EOFException("answers: " + bytes.length + " bytes of " + length);
         }
         final DirectBuffer copy = new UnsafeBuffer(bytes);
-        if (length > 0 && longestRecord(copy) < 0)
+        if (length > 0 && !isWellFormed(copy))
         {
             throw new IOException("the replies in the snapshot are malformed: use another snapshot");
         }
         return copy;
     }
 
-    /** The length of the longest answer, with its header, in a result of {@link #copy}; -1 if the data is malformed. */
-    private static int longestRecord(final DirectBuffer copy)
+    private static boolean isWellFormed(final DirectBuffer copy)
     {
-        int longest = 0;
         long at = Integer.BYTES;
         for (int left = copy.capacity() < at ? 0 : copy.getInt(0); left > 0; left--)
         {
             at += Long.BYTES + Integer.BYTES;
             if (at > copy.capacity())
             {
-                return -1;
+                return false;
             }
             for (int count = copy.getInt((int)at - Integer.BYTES); count > 0; count--)
             {
                 if (at + Integer.BYTES > copy.capacity() || copy.getInt((int)at) < HEADER_LENGTH)
                 {
-                    return -1;
+                    return false;
                 }
-                longest = Math.max(longest, copy.getInt((int)at));
                 at += Integer.BYTES + (long)copy.getInt((int)at);
             }
         }
-        return at == copy.capacity() ? longest : -1;
+        return at == copy.capacity();
     }
 }

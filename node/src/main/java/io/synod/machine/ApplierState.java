@@ -18,10 +18,8 @@ import io.synod.Versioned;
  * The {@link Applier}'s own state at a slot. A snapshot begins with this state, followed by the state machine's data.
  * <p>
  * The layout is: two ints for format and version, the five longs, the number of timers, each timer's id and deadline,
- * the length of the answers, and the answers. All but the answers are big-endian. Version 1 had no answers. Versions 2
- * and 3 have the same layout. Version 3 is written only if an answer is too long for releases that read up to version
- * 2, so that they reject the snapshot. Version 4 adds the number of state machines with an active version, and the key
- * and the version of each. It is written only if there is one.
+ * the length of the answers, the answers, the number of state machines with an active version, and the key and the
+ * version of each. All but the answers are big-endian. Versions 2 and 3 end after the answers, and version 1 before.
  *
  * @param appliedThrough the last applied slot.
  * @param timeNs         the replicated time of that slot.
@@ -43,14 +41,11 @@ record ApplierState(
 {
     private static final int FORMAT = 0x53594e53;
     private static final int VERSION = 4;
-    private static final int VERSION_WITH_LONG_ANSWERS = 3;
-    private static final int VERSION_WITH_SHORT_ANSWERS = 2;
 
     void write(final DataOutputStream out) throws IOException
     {
         out.writeInt(FORMAT);
-        out.writeInt(!versions.isEmpty() ? VERSION :
-            AnswerCache.hasLongAnswer(answers) ? VERSION_WITH_LONG_ANSWERS : VERSION_WITH_SHORT_ANSWERS);
+        out.writeInt(VERSION);
         out.writeLong(appliedThrough);
         out.writeLong(lastSequence);
         out.writeLong(timeNs);
@@ -63,14 +58,11 @@ record ApplierState(
         }
         out.writeInt(answers.capacity());
         out.write(answers.byteArray(), answers.wrapAdjustment(), answers.capacity());
-        if (!versions.isEmpty())
+        out.writeInt(versions.size());
+        for (final Map.Entry<Long, Integer> active : versions.entrySet())
         {
-            out.writeInt(versions.size());
-            for (final Map.Entry<Long, Integer> active : versions.entrySet())
-            {
-                out.writeLong(active.getKey());
-                out.writeInt(active.getValue());
-            }
+            out.writeLong(active.getKey());
+            out.writeInt(active.getValue());
         }
     }
 

@@ -124,11 +124,6 @@ public final class DivergenceDetector
             return;
         }
         peer.agreedSequence = Math.max(peer.agreedSequence, sequence);
-        if (peer.stateId == 0 && peer.differs() && sequence > peer.differsFrom + peer.capacity)
-        {
-            // Releases before 0.3.0 do not report a restart, so a later agreement is the only sign of a repair.
-            peer.differsFrom = NONE;
-        }
     }
 
     private long votesForCommand(final long sequence, final long digest)

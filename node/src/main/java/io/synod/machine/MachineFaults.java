@@ -23,7 +23,7 @@ final class MachineFaults
             (step.isTimer() ? ", after command " + sequence : "") + memory +
             "Every member stops here, at every restart, until the state machine is fixed. To skip this instead, run '" +
             step.skipCommand() + "', with --log for a named log, and start the members that have stopped. " +
-            "Members before 1.0.0 need the line '" + line + "' in their file 'skipped'", thrown);
+            "Alternatively, add the line '" + line + "' to the file 'skipped' of every member", thrown);
     }
 
     static StateMachineFault skippedMeanwhile(final MachineStep step, final long sequence)

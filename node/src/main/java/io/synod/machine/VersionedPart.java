@@ -3,8 +3,6 @@ package io.synod.machine;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.stream.Stream;
 
 import org.agrona.DirectBuffer;
 
@@ -15,15 +13,21 @@ import io.synod.protocol.VersionDescriptor;
 import io.synod.support.ServiceBuild;
 import io.synod.support.ServiceHistory;
 import io.synod.support.ServiceState;
+import io.synod.support.upgrade.PreviousSchemas;
 import io.synod.transport.client.MachineMethod;
 
 /** One state machine of a log, with the version that its code supports and the active one. Any thread may read it. */
 public final class VersionedPart
 {
-    /** The peer schemas of the releases 0.3.0, 1.0.0 and 2.0.0. Each release derives another schema from a service. */
-    public static final int BASE_LEVEL = 5;
-    public static final int FORMAT_2_LEVEL = 6;
-    public static final int NEWEST_LEVEL = 8;
+    /**
+     * One form of the supported version.
+     *
+     * @param activation the body of the entry that activates it; null for version 0.
+     * @param hash       what members compare before the activation.
+     */
+    public record Definition(DirectBuffer activation, long hash)
+    {
+    }
 
     private static final long HASH_BASIS = 0xcbf29ce484222325L;
     private static final long HASH_PRIME = 0x100000001b3L;
@@ -33,9 +37,10 @@ public final class VersionedPart
     /** Null if the state machine does not implement {@link Versioned}. */
     private final Versioned code;
     private final int supported;
-    /** For each level, from {@link #BASE_LEVEL} on. */
-    private final List<DirectBuffer> activations;
-    private final long[] hashes;
+    private final Definition current;
+    private final Definition previous;
+    private final long statusHash;
+    private final long detailHash;
 
     /** Null unless the state machine is a service. */
     private final ServiceBuild build;
@@ -56,26 +61,24 @@ public final class VersionedPart
         final byte[] schema = supported == 0 ? new byte[0] : code.schema().clone();
         build = supported == 0 ? null : code.serviceBuild();
         state = supported == 0 ? null : code.serviceState();
-        final ServiceBuild forms =
-            build == null ? new ServiceBuild(schema, schema, schema, new byte[0], 0, null) : build;
-        final byte[] newest = withRemarks(schema, forms);
-        activations = supported == 0 ? List.of() :
-            Stream.of(forms.baseSchema(), forms.schemaOf100(), withRemarks(forms.schemaOf110(), forms), newest)
-                .map(each -> VersionDescriptor.encode(key, supported, each)).toList();
+        final byte[] remarks = build == null ? new byte[0] : build.remarks();
         // The remarks identify the code, and a member with other code would stop at the activation.
-        hashes = Stream.of(forms.baseSchema(), forms.schemaOf100(), forms.schemaOf110(), newest)
-            .mapToLong(VersionedPart::hashOf).toArray();
+        current = new Definition(activationOf(concat(schema, remarks)), hashOf(concat(schema, remarks)));
+        final PreviousSchemas old = build == null ? PreviousSchemas.of(schema) : build.previous();
+        previous = new Definition(activationOf(concat(old.activated(), remarks)), hashOf(old.activated()));
+        statusHash = hashOf(old.status());
+        detailHash = hashOf(old.detail());
         stored = build == null ? 0 : 1;
     }
 
-    private static byte[] withRemarks(final byte[] schema, final ServiceBuild build)
+    private DirectBuffer activationOf(final byte[] schema)
     {
-        return ByteBuffer.allocate(schema.length + build.remarks().length).put(schema).put(build.remarks()).array();
+        return supported == 0 ? null : VersionDescriptor.encode(key, supported, schema);
     }
 
-    private static int indexOf(final int level)
+    private static byte[] concat(final byte[] schema, final byte[] remarks)
     {
-        return Math.max(BASE_LEVEL, Math.min(level, NEWEST_LEVEL)) - BASE_LEVEL;
+        return ByteBuffer.allocate(schema.length + remarks.length).put(schema).put(remarks).array();
     }
 
     private static long hashOf(final byte[] schema)
@@ -112,28 +115,27 @@ public final class VersionedPart
         return active;
     }
 
-    /** The hash that a member with this peer schema computes for the same code. */
-    public long schemaHash(final int level)
+    public Definition current()
     {
-        return hashes[indexOf(level)];
+        return current;
     }
 
-    /** The hash in a member's status, which releases since 1.0.0 can compare. */
-    public long schemaHash()
+    /** The form that a member of release 1.1.0 has for the same code. */
+    public Definition previous()
     {
-        return schemaHash(FORMAT_2_LEVEL);
+        return previous;
     }
 
-    /** The hash that members of all releases can compare. */
-    public long baseSchemaHash()
+    /** See {@link PreviousSchemas#status}. */
+    public long statusHash()
     {
-        return schemaHash(BASE_LEVEL);
+        return statusHash;
     }
 
-    /** Whether a member with an older peer schema could not run the activation for this one. */
-    public boolean isNewIn(final int level)
+    /** See {@link PreviousSchemas#detail}. */
+    public long detailHash()
     {
-        return !activation(level).equals(activation(level - 1));
+        return detailHash;
     }
 
     /** No snapshot of this member needs an older version than this one; 0 unless the state machine is a service. */
@@ -181,13 +183,7 @@ public final class VersionedPart
     /** Returns the body of the entry that activates the supported version. */
     public DirectBuffer activation()
     {
-        return activation(NEWEST_LEVEL);
-    }
-
-    /** As {@link #activation()}, in a form that members with this peer schema can run. */
-    public DirectBuffer activation(final int level)
-    {
-        return activations.get(indexOf(level));
+        return current.activation();
     }
 
     /** Throws unless this member's code supports a version. {@code source} names what has that version. */

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
@@ -28,6 +27,7 @@ import io.synod.quorum.Membership;
 import io.synod.replica.Replica;
 import io.synod.replica.ReplicaConfig;
 import io.synod.support.ServiceBuild;
+import io.synod.support.upgrade.PreviousSchemas;
 import io.synod.testkit.DirectCluster;
 import io.synod.transport.MemberIdentity;
 import io.synod.transport.PeerIdentity;
@@ -53,8 +53,8 @@ final class VersionRolloutTest
     private final ApplierMailbox mailbox = new ApplierMailbox(reports::add, new Sleeper());
     private final MachineVersions versions = new MachineVersions(new VersionOne());
     private final Map<Integer, Poll> polls = new TreeMap<>();
-    private final int[] schemaVersions = {5, 5, 5};
-    private int featureLevel = 5;
+    private final int[] schemaVersions = {8, 8, 8};
+    private int featureLevel = 8;
     private int leader;
     private VersionRollout rollout;
 
@@ -75,7 +75,7 @@ final class VersionRolloutTest
         @Override
         public ServiceBuild serviceBuild()
         {
-            return new ServiceBuild(new byte[1], new byte[50], new byte[70], new byte[9], 1, null);
+            return new ServiceBuild(new byte[9], 1, null, PreviousSchemas.of(new byte[70]));
         }
 
         @Override
@@ -135,7 +135,7 @@ final class VersionRolloutTest
 
     private Report agreement()
     {
-        return new Report(1, versions.versioned().get(0).baseSchemaHash(), true);
+        return new Report(1, versions.versioned().get(0).current().hash(), true);
     }
 
     private void work(final int milliseconds)
@@ -151,22 +151,6 @@ final class VersionRolloutTest
     {
         return cluster.journal(leader).records().stream()
             .filter(record -> record.type() == MemoryRecord.Type.ACCEPT && record.kind() == EntryKind.VERSION).count();
-    }
-
-    @Test
-    void anOlderReleaseIsNotPolledAndCountsAsVersionZero()
-    {
-        schemaVersions[peer(1)] = 4;
-        work(1);
-        assertFalse(rollout.checkHoldsCommand());
-        for (int i = 0; i < 40; i++)
-        {
-            rollout.onVersionReport(peer(2), polls.get(peer(2)), agreement());
-            work(100);
-        }
-
-        assertEquals(Set.of(peer(2)), polls.keySet());
-        assertEquals(0, activations());
     }
 
     @Test
@@ -240,47 +224,46 @@ final class VersionRolloutTest
         assertFalse(rollout.checkHoldsCommand());
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {5, 6, 7, 8})
-    void theOldestMemberGetsTheSchemaThatItKnows(final int level)
+    private VersionedPart.Definition definitionAt(final int level)
     {
         final VersionedPart part = versions.versioned().get(0);
-        schemaVersions[peer(1)] = 8;
-        schemaVersions[peer(2)] = level;
-        featureLevel = level == 6 ? 5 : level;
-        work(1);
-        rollout.onVersionReport(peer(1), polls.get(peer(1)), new Report(1, part.schemaHash(8), true));
-        rollout.onVersionReport(peer(2), polls.get(peer(2)), new Report(1, part.schemaHash(level), true));
-
-        assertEquals(part.activation(level).capacity(), activatedLength());
-        assertEquals(part.schemaHash(level), rollout.reportOf(part, peer(2)).schemaHash());
+        return level == 8 ? part.current() : part.previous();
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {5, 6, 7})
+    @ValueSource(ints = {7, 8})
+    void theOldestMemberGetsTheSchemaThatItKnows(final int level)
+    {
+        schemaVersions[peer(2)] = level;
+        work(1);
+        rollout.onVersionReport(peer(1), polls.get(peer(1)), agreement());
+        rollout.onVersionReport(peer(2), polls.get(peer(2)), new Report(1, definitionAt(level).hash(), true));
+
+        assertEquals(definitionAt(level).activation().capacity(), activatedLength());
+        assertEquals(definitionAt(level).hash(), rollout.reportOf(versions.versioned().get(0), peer(2)).schemaHash());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {7, 8})
     void aMemberThatIsDownCountsAsOldUnlessTheFeatureLevelIsHigher(final int level)
     {
-        final VersionedPart part = versions.versioned().get(0);
         featureLevel = level;
-        schemaVersions[peer(1)] = 7;
         schemaVersions[peer(2)] = -1;
         work(4001);
         assertTrue(rollout.checkHoldsCommand());
-        rollout.onVersionReport(peer(1), polls.get(peer(1)), new Report(1, part.schemaHash(7), true));
+        rollout.onVersionReport(peer(1), polls.get(peer(1)), agreement());
 
-        assertEquals(part.activation(level).capacity(), activatedLength());
+        assertEquals(definitionAt(level).activation().capacity(), activatedLength());
     }
 
     @Test
     void theNewestSchemaWaitsForMembersThatHaveNoReplica()
     {
-        final VersionedPart part = versions.versioned().get(0);
-        featureLevel = 6;
-        Arrays.fill(schemaVersions, 7);
+        featureLevel = 7;
         work(1);
-        polls.forEach((id, poll) -> rollout.onVersionReport(id, poll, new Report(1, part.schemaHash(7), true)));
+        polls.forEach((id, poll) -> rollout.onVersionReport(id, poll, agreement()));
 
-        assertEquals(part.activation(6).capacity(), activatedLength());
+        assertEquals(definitionAt(7).activation().capacity(), activatedLength());
     }
 
     private int activatedLength()

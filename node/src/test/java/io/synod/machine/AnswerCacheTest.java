@@ -88,21 +88,6 @@ final class AnswerCacheTest
         }
     }
 
-    /** Releases before long answers could read them, but not give them to a client. */
-    @Test
-    void copyWithALongAnswerIsKnown()
-    {
-        addAll(3);
-        final UnsafeBuffer answer = new UnsafeBuffer(new byte[AnswerCache.SHORT_LENGTH + 1]);
-        answers.add(7, 4, 104, answer, 0, AnswerCache.SHORT_LENGTH);
-        assertFalse(AnswerCache.hasLongAnswer(answers.copy()));
-        assertFalse(AnswerCache.hasLongAnswer(new UnsafeBuffer(new byte[0])));
-
-        answers.open(8);
-        answers.add(8, 1, 105, answer, 0, answer.capacity());
-        assertTrue(AnswerCache.hasLongAnswer(answers.copy()));
-    }
-
     @Test
     void whatTheClientHasIsForgotten()
     {

@@ -25,6 +25,7 @@ import io.synod.failure.Reason;
 import io.synod.services.json.Schema;
 import io.synod.support.ServiceBuild;
 import io.synod.support.ServiceState;
+import io.synod.support.upgrade.PreviousSchemas;
 
 /**
  * A state machine that runs a plain Java class. Synod encodes its calls, takes its snapshots and compares its state.
@@ -450,9 +451,9 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     @Override
     public ServiceBuild serviceBuild()
     {
-        return new ServiceBuild(code.baseSchema().toBytes(), code.schemaOf100().toBytes(),
-            code.schemaOf110().toBytes(), codeWatch.remark(), code.oldestRunnable(),
-            new Blueprint(code.type.service.type, code.implementation(), code.version));
+        return new ServiceBuild(codeWatch.remark(), code.oldestRunnable(),
+            new Blueprint(code.type.service.type, code.implementation(), code.version), new PreviousSchemas(
+            code.schemaOf110().toBytes(), code.baseSchema().toBytes(), code.schemaOf100().toBytes()));
     }
 
     private record Blueprint(Class<?> service, Class<?> implementation, int version) implements ServiceBuild.Blueprint

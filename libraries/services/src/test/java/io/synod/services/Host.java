@@ -68,13 +68,13 @@ final class Host<S> implements ReplicatedStateMachine.Timers
     /** Activates a version as release 1.0.0 does. */
     Host<S> activateInRelease100(final Service<?> code)
     {
-        return activate(code, code.serviceBuild().schemaOf100());
+        return activate(code, code.serviceBuild().previous().detail());
     }
 
     /** Activates a version as release 1.1.0 does. */
     Host<S> activateInRelease110(final Service<?> code)
     {
-        return activate(code, code.serviceBuild().schemaOf110());
+        return activate(code, code.serviceBuild().previous().activated());
     }
 
     /** Activates a version as a member does, with the hash of its code. */

@@ -236,14 +236,14 @@ public final class MemberMetrics
     public List<MachineVersion> versions(final String log)
     {
         return versions.isEmpty() ? List.of() : versions.stream().map(part -> new MachineVersion(
-            log, part.name(), part.supported(), part.active(), part.baseSchemaHash(), isActivationAutomatic)).toList();
+            log, part.name(), part.supported(), part.active(), part.statusHash(), isActivationAutomatic)).toList();
     }
 
     private Map<MachineVersion, VersionDetails> detailsOf(final List<MachineVersion> reported)
     {
         final Map<MachineVersion, VersionDetails> details = new HashMap<>();
         versions.forEach(part -> reported.stream().filter(version -> version.machine().equals(part.name()))
-            .forEach(version -> details.put(version, new VersionDetails(part.schemaHash(), part.stored()))));
+            .forEach(version -> details.put(version, new VersionDetails(part.detailHash(), part.stored()))));
         return details;
     }
 

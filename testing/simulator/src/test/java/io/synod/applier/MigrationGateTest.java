@@ -135,13 +135,13 @@ public final class MigrationGateTest
         mailbox.health().caughtUp = new MachineHealth.CatchUpPoint(1, 0, 0);
     }
 
-    /** The peers run release 1.0.0, which answers without a trial. */
+    /** The peers answer without a trial. */
     private void start(final int memberId)
     {
         member = memberId;
         rollout = new VersionRollout(mailbox, cluster.replica(member), identityOf(member),
             (to, head, headLength, body, offset, length) -> receive(to, head, headLength),
-            id -> VersionedPart.FORMAT_2_LEVEL, level -> level <= VersionedPart.FORMAT_2_LEVEL);
+            id -> 8, level -> true);
     }
 
     private static PeerIdentity identityOf(final int memberId)
@@ -158,7 +158,8 @@ public final class MigrationGateTest
             @Override
             public void onVersionPoll(final int from, final Poll poll)
             {
-                answers.add(() -> rollout.onVersionReport(to, poll, new Report(peersVersion, part.schemaHash(), true)));
+                answers.add(
+                    () -> rollout.onVersionReport(to, poll, new Report(peersVersion, part.current().hash(), true)));
             }
 
             @Override

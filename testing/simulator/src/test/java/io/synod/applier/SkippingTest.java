@@ -31,7 +31,6 @@ import io.synod.testkit.Entries;
 import io.synod.transport.MachineStep;
 import io.synod.transport.MemberIdentity;
 import io.synod.transport.PeerIdentity;
-import io.synod.transport.SkipChannel;
 import io.synod.transport.aeron.Sleeper;
 import io.synod.transport.client.SkipRequest;
 import io.synod.transport.client.SkipState;
@@ -128,7 +127,7 @@ public final class SkippingTest
         Arrays.fill(digests, 5);
         exchange = new SkipExchange(mailbox, cluster.replica(0).view(),
             new PeerIdentity(new MemberIdentity(7, 0, 0), 1, MemberSet.ofFirst(3), digests),
-            (to, head, headLength, body, offset, length) -> told.add(to), peer -> SkipChannel.SINCE_VERSION + 1 - peer);
+            (to, head, headLength, body, offset, length) -> told.add(to));
     }
 
     private void failAndRestart()
@@ -169,7 +168,7 @@ public final class SkippingTest
     }
 
     @Test
-    void anOrderIsConfirmedOnceItIsDurableAndIsPassedToPeersThatCanReadIt() throws IOException
+    void anOrderIsConfirmedOnceItIsDurableAndIsPassedToPeers() throws IOException
     {
         failAndRestart();
         assertEquals(SkipState.FAILED, request(BAD, true));
@@ -180,7 +179,7 @@ public final class SkippingTest
         assertEquals(List.of(1L, 3L), work());
         cluster.run(2 * SECOND_NS);
         exchange.work(0);
-        assertEquals(Set.of(1), told);
+        assertEquals(Set.of(1, 2), told);
     }
 
     @Test

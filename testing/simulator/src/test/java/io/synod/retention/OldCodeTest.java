@@ -17,6 +17,7 @@ import io.synod.machine.ServiceStates;
 import io.synod.node.ClusterAdmin;
 import io.synod.simulator.mutant.TestScript;
 import io.synod.support.ServiceBuild;
+import io.synod.support.upgrade.PreviousSchemas;
 import io.synod.transport.aeron.MemberAddress;
 import io.synod.transport.client.Alarm;
 import io.synod.transport.client.AlarmKind;
@@ -53,7 +54,7 @@ public final class OldCodeTest
         @Override
         public ServiceBuild serviceBuild()
         {
-            return new ServiceBuild(schema(), schema(), schema(), new byte[0], 2, null);
+            return new ServiceBuild(new byte[0], 2, null, PreviousSchemas.of(schema()));
         }
 
         @Override

@@ -4,9 +4,9 @@ package io.synod.transport.client;
 import io.synod.annotation.Internal;
 
 /**
- * What members report about a {@link MachineVersion} since release 1.0.0.
+ * What members report about a {@link MachineVersion}, besides its public fields.
  *
- * @param hash   of the full schema, whereas {@link MachineVersion#schemaHash} covers only what release 0.3.0 knows.
+ * @param hash   also covers the initial values and the migration, which {@link MachineVersion#schemaHash} omits.
  * @param stored the oldest version of a service that the member's snapshots may need; 0 for another state machine.
  */
 @Internal
