@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.backup;
 
+import io.synod.journal.oldformats.OldBackups;
 import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32C;
 
@@ -23,14 +24,8 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  */
 final class BackupFormat
 {
-    /**
-     * The format version of a backup without {@link SkippedLines}. The number 2 marks a stream with the backups of
-     * several logs, which starts with the same magic number.
-     */
-    static final int FORMAT = 1;
-    static final int FORMAT_WITH_SKIPPED = 3;
-    /** The layout of format 3, for a log with subjects. */
-    static final int FORMAT_WITH_SUBJECTS = 4;
+    /** Not 2, which marks a stream with the backups of several logs. That starts with the same magic number. */
+    static final int FORMAT = 4;
 
     static final int HEAD_LENGTH = 128;
     static final int ENTRY_HEAD_LENGTH = 64;
@@ -67,8 +62,7 @@ final class BackupFormat
         into.setMemory(0, HEAD_LENGTH, (byte)0);
         into.putLong(0, HEAD_MAGIC, LITTLE_ENDIAN);
         final byte[] skipped = head.skipped().encode();
-        final int format = skipped.length == 0 ? FORMAT : FORMAT_WITH_SKIPPED;
-        into.putInt(8, head.hasSubjects() ? FORMAT_WITH_SUBJECTS : format, LITTLE_ENDIAN);
+        into.putInt(8, FORMAT, LITTLE_ENDIAN);
         into.putInt(SKIPPED_LENGTH_OFFSET, skipped.length, LITTLE_ENDIAN);
         into.putInt(SKIPPED_CHECKSUM_OFFSET, checksumOfText(skipped), LITTLE_ENDIAN);
         into.putBytes(HEAD_LENGTH, skipped);
@@ -105,10 +99,10 @@ final class BackupFormat
             throw new BackupDamage(file, 0, "is not a backup: specify a file written by 'synod backup'.");
         }
         final int format = head.getInt(8, LITTLE_ENDIAN);
-        if (format > FORMAT && format != FORMAT_WITH_SKIPPED && format != FORMAT_WITH_SUBJECTS)
+        if (format > 0 && format != FORMAT && !OldBackups.isOldFormat(format))
         {
             throw new BackupDamage(file, 8, "has format " + format + ", but this release reads only up to " +
-                FORMAT_WITH_SUBJECTS + ": use the release that wrote it, or a newer one.");
+                FORMAT + ": use the release that wrote it, or a newer one.");
         }
         if (new BlockChecksum(0).compute(0, head, HEAD_CHECKSUM_OFFSET) != headChecksum(head))
         {
@@ -120,8 +114,7 @@ final class BackupFormat
                 head.getLong(88, LITTLE_ENDIAN), head.getLong(96, LITTLE_ENDIAN), head.getInt(12, LITTLE_ENDIAN)),
             snapshotLength, head.getLong(56, LITTLE_ENDIAN), head.getLong(64, LITTLE_ENDIAN));
         return new BackupHead(head.getLong(16, LITTLE_ENDIAN), head.getLong(24, LITTLE_ENDIAN),
-            head.getLong(32, LITTLE_ENDIAN), head.getLong(40, LITTLE_ENDIAN), snapshot)
-            .withSubjects(format == FORMAT_WITH_SUBJECTS);
+            head.getLong(32, LITTLE_ENDIAN), head.getLong(40, LITTLE_ENDIAN), snapshot);
     }
 
     /** The length of the skipped lines that follow a head. */

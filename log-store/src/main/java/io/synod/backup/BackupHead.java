@@ -16,8 +16,7 @@ import io.synod.snapshot.SnapshotInfo;
  *     member had no snapshot, in which case it has deleted no old entries, and {@code firstSlot} is 1.
  */
 public record BackupHead(
-    long clusterId, long writtenMs, long firstSlot, long lastSlot, SnapshotInfo snapshot, SkippedLines skipped,
-    boolean hasSubjects)
+    long clusterId, long writtenMs, long firstSlot, long lastSlot, SnapshotInfo snapshot, SkippedLines skipped)
 {
     /** The upper limit of slot and sequence numbers. Members apply the same limit to each other's messages. */
     static final long MAX_NUMBER = 1L << 62;
@@ -27,20 +26,14 @@ public record BackupHead(
         final long clusterId, final long writtenMs, final long firstSlot, final long lastSlot,
         final SnapshotInfo snapshot)
     {
-        this(clusterId, writtenMs, firstSlot, lastSlot, snapshot, SkippedLines.NONE, false);
+        this(clusterId, writtenMs, firstSlot, lastSlot, snapshot, SkippedLines.NONE);
     }
 
-    /** Adds the lines that a replay of this backup can need. Only a backup without any suits releases before 1.0.0. */
+    /** Adds the lines that a replay of this backup can need. */
     public BackupHead with(final SkippedLines lines)
     {
         return new BackupHead(clusterId, writtenMs, firstSlot, lastSlot, snapshot,
-            firstSlot > 1 ? lines.after(snapshot.head()) : lines, hasSubjects);
-    }
-
-    /** Records whether the entries may have subjects or rejections, which releases before 1.1.0 cannot read. */
-    public BackupHead withSubjects(final boolean areUsed)
-    {
-        return new BackupHead(clusterId, writtenMs, firstSlot, lastSlot, snapshot, skipped, areUsed);
+            firstSlot > 1 ? lines.after(snapshot.head()) : lines);
     }
 
     long snapshotLength()

@@ -33,8 +33,7 @@ public final class Restore implements BackupCheck.Contents, AutoCloseable
 
     /**
      * The version of the restore procedure. It is mixed into {@link RestoreMark#origin}, so that members restored by
-     * different versions cannot form a cluster. Synod's first release uses version 1, and would reject the first entry
-     * that is decided after a version 2 restore.
+     * different versions cannot form a cluster.
      */
     private static final int RESTORE_VERSION = 2;
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.backup;
 
+import io.synod.journal.oldformats.OldRestoreMark;
+import java.util.Optional;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -26,18 +28,13 @@ import io.synod.system.PortableFiles;
  * @param epoch the new cluster's first epoch (membership number). The log may contain memberships of the old cluster up
  *     to this epoch, which the new members ignore.
  * @param nextSlot the first slot after the backup. The entry in that slot notifies state machines of the restore. The
- *     value is {@link Slot#NONE} if this log was restored by Synod's first release, which writes no such entry.
+ *     value is {@link Slot#NONE} if the file has format 1, and so the log has no such entry.
  */
 public record RestoreMark(long origin, int epoch, long nextSlot)
 {
     private static final RestoreMark EMPTY_LOG = new RestoreMark(0, 1, Slot.NONE);
     private static final String UNFINISHED = "restoring";
     private static final String FINISHED = "restored";
-    /**
-     * The prefix of format 1, which continues with the origin and optionally the epoch. The first release reads only
-     * this format.
-     */
-    private static final String FIRST_HEAD = "synod-restored 1 ";
     /** The prefix of format 2, which continues with the origin, the epoch and the next slot. */
     private static final String HEAD = "synod-restored 2 ";
     private static final String NEWER = "(?s)synod-restored [3-9] .*";
@@ -54,16 +51,16 @@ public record RestoreMark(long origin, int epoch, long nextSlot)
         try
         {
             final String text = Files.readString(file, StandardCharsets.US_ASCII).strip();
+            final Optional<OldRestoreMark> old = OldRestoreMark.parse(text);
+            if (old.isPresent())
+            {
+                return new RestoreMark(old.get().origin(), old.get().epoch(), Slot.NONE);
+            }
             final String[] numbers = text.substring(Math.min(HEAD.length(), text.length())).split(" ", 3);
             final long origin = Long.parseUnsignedLong(numbers[0], 16);
             if (text.startsWith(HEAD) && numbers.length == 3)
             {
                 return new RestoreMark(origin, Integer.parseInt(numbers[1]), Long.parseLong(numbers[2]));
-            }
-            if (text.startsWith(FIRST_HEAD) && numbers.length < 3)
-            {
-                return new RestoreMark(
-                    origin, numbers.length == 1 ? 1 : Integer.parseInt(numbers[1]), Slot.NONE);
             }
             final StorageFault fault = new StorageFault(file.toString(), DAMAGED);
             throw text.matches(NEWER) ? fault : fault.asDamage();

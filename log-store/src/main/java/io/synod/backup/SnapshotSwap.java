@@ -64,8 +64,7 @@ public final class SnapshotSwap
         throws IOException
     {
         final BackupHead head = new BackupHead(
-            old.clusterId(), old.writtenMs(), snapshot.head().slot() + 1, old.lastSlot(), snapshot.info())
-            .withSubjects(old.hasSubjects());
+            old.clusterId(), old.writtenMs(), snapshot.head().slot() + 1, old.lastSlot(), snapshot.info());
         final UnsafeBuffer chunk = new UnsafeBuffer(new byte[CHUNK_LENGTH]);
         final Entry[] current = new Entry[1];
         try (BackupSource source = new BackupSource(head, snapshot, (slot, into) -> copy(current[0], into)))

@@ -9,7 +9,7 @@
  *   a restore reads    BackupReader ----&gt; Restore creates a member's directory; RestoreMark marks it complete
  *   the file format    BackupFormat defines it; BackupCheck verifies it for BackupWriter and BackupReader
  * </pre>
- * May import: snapshot, journal, role, port, protocol.
+ * May import: snapshot, journal, oldformats, role, port, protocol.
  */
 @Internal
 package io.synod.backup;

@@ -172,12 +172,6 @@ public final class JournalInspection implements AutoCloseable
         return mark.life();
     }
 
-    /** Whether the journal may have subjects or rejections. */
-    public boolean hasSubjects()
-    {
-        return mark.hasSubjects();
-    }
-
     public long bootId()
     {
         return mark.bootId();

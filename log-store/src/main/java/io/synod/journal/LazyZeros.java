@@ -11,7 +11,7 @@ package io.synod.journal;
  */
 final class LazyZeros
 {
-    /** An empty file that exists while zeros may be unsynced. Releases before 1.0.0 ignore it. */
+    /** An empty file that exists while zeros may be unsynced. */
     static final String MARKER_NAME = "unsynced";
 
     /** The pause between two steps, which leaves most of the disk's time to the records. */

@@ -177,7 +177,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
     {
         Verify.that(recordBuffer.isOpenFor(entry.length()), "an open body is closed");
         entry.body(recordBuffer.buffer, RecordDescriptor.HEADER_LENGTH, entry.length());
-        raiseFormatFor(entry);
+        directory.mark().upgrade();
         entry.checksum(entryChecksum.compute(entry));
         final Segment segment = tail.segment();
         final int offset = segment.offset(tail.position()) + RecordDescriptor.HEADER_LENGTH;
@@ -263,13 +263,13 @@ public final class MappedJournal extends IndexedRecords implements Journal
     @Override
     public long appendSnapshot(final long ballot, final long slot)
     {
-        directory.mark().onSnapshot();
+        directory.mark().upgrade();
         return appendMark(RecordDescriptor.SNAPSHOT, ballot, slot);
     }
 
     private long append(final byte kind, final long chainFrom, final long recoveryEnd, final Entry entry)
     {
-        raiseFormatFor(entry);
+        directory.mark().upgrade();
         recordBuffer.abandon();
         if (!ensureSpace(entry.length(), Journal.mayUseReserve(entry, recoveryEnd)))
         {
@@ -278,32 +278,6 @@ public final class MappedJournal extends IndexedRecords implements Journal
         final int offset = recordBuffer.open(entry.length());
         recordBuffer.buffer.putBytes(offset, entry.buffer(), entry.offset(), entry.length());
         return commitEntry(kind, chainFrom, recoveryEnd, entry);
-    }
-
-    private void raiseFormatFor(final Entry entry)
-    {
-        if (entry.kind() == EntryKind.RESTORED)
-        {
-            directory.mark().onRestored();
-        }
-        else if (entry.kind() == EntryKind.VERSION)
-        {
-            directory.mark().onVersion();
-        }
-        else if (BatchDescriptor.opensProducer(entry))
-        {
-            directory.mark().onProducer();
-        }
-        else if (BatchDescriptor.hasSubjects(entry) || entry.kind() == EntryKind.REJECTION)
-        {
-            directory.mark().onSubjects();
-        }
-    }
-
-    /** Whether this journal has ever stored a subject or a rejection. Any thread may call this. */
-    public boolean hasSubjects()
-    {
-        return directory.mark().hasSubjects();
     }
 
     /** Appends a record that has only a ballot or a slot. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.journal;
 
+import io.synod.journal.oldformats.OldMarks;
 import java.nio.ByteBuffer;
 
 import org.agrona.concurrent.UnsafeBuffer;
@@ -15,44 +16,29 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  * written alternately, so that one survives a crash during a write. The intact copy with the greater counter is valid.
  *
  * <pre>
- *    0               8       12      16              24              32              40      44      48    52
- *   +---------------+-------+-------+---------------+---------------+---------------+-------+-------+-----+
- *   | "SYNODMRK"    | format| life  | counter       | durable       | bootId        | state | level | crc |
- *   +---------------+-------+-------+---------------+---------------+---------------+-------+-------+-----+
+ *    0            8        12     16        24        32       40      44      48              56    60
+ *   +------------+--------+------+---------+---------+--------+-------+-------+---------------+-----+
+ *   | "SYNODMRK" | format | life | counter | durable | bootId | state | level | firstPosition | crc |
+ *   +------------+--------+------+---------+---------+--------+-------+-------+---------------+-----+
  * </pre>
- * The format version rises when the journal first uses a feature that older releases cannot read, so that they reject
- * the journal. Formats 2 to 6 have one more field before {@code crc}: the position of the first segment.
- * <ul>
- * <li>Format 2: segments were removed, or a peer's snapshot was installed.
- * <li>Format 3: the journal contains the entry that announces a restore from a backup.
- * <li>Format 4: the journal contains an entry that opens a producer (a named series of sessions).
- * <li>Format 5: the journal contains an entry that activates a version of a state machine.
- * <li>Format 6: the journal contains a command with a subject, or the rejection of a conditional append.
- * </ul>
+ * The format stands for all that the directory may contain, so that a release which would misread it refuses it.
  * <p>
  * The durable position is written to this file after each fsync of the journal, but this file is not synced then. After
  * a crash the position may therefore be too low, but never too high.
  * <p>
- * The methods that the syncer thread calls are synchronized, because the writer thread may call {@link #onProducer}
- * concurrently. That is rare, so the lock is almost never contended.
+ * The methods that the syncer thread calls are synchronized, because the writer thread may call {@link #upgrade}
+ * concurrently. That happens once, so the lock is almost never contended.
  */
 final class Mark implements AutoCloseable
 {
     static final String NAME = "mark";
-    static final int FORMAT_VERSION = 6;
+    static final int FORMAT_VERSION = 7;
 
     private static final String NEW_NAME = "mark.tmp";
     private static final int COPY_LENGTH = 512;
     private static final long MAGIC = SmallFile.magic("SYNODMRK");
-    /** The format of a journal that was never truncated, which every release can read. */
-    private static final int WHOLE_FORMAT = 1;
-    private static final int CUT_FORMAT = 2;
-    private static final int RESTORED_FORMAT = 3;
-    private static final int PRODUCERS_FORMAT = 4;
-    private static final int VERSIONS_FORMAT = 5;
-    private static final int CHECKSUM_OFFSET = 48;
     private static final int FIRST_POSITION_OFFSET = 48;
-    private static final int TRUNCATED_CHECKSUM_OFFSET = 56;
+    private static final int CHECKSUM_OFFSET = 56;
 
     // Values of the state field. CUTTING means that startup is zeroing the area after the tail, and CUTTING_CLOSED
     // means the same after a clean shutdown. FORCING means that startup or shutdown is syncing the whole journal.
@@ -63,20 +49,13 @@ final class Mark implements AutoCloseable
     private static final int FORCING = 4;
 
     private final Storage.MappedFile file;
-    private final ByteBuffer copyBytes = ByteBuffer.allocateDirect(TRUNCATED_CHECKSUM_OFFSET + Integer.BYTES);
+    private final ByteBuffer copyBytes = ByteBuffer.allocateDirect(CHECKSUM_OFFSET + Integer.BYTES);
     private final UnsafeBuffer copy = new UnsafeBuffer(copyBytes);
     private final BufferCrc crc = new BufferCrc();
     private long counter;
     private int life;
     private long firstPosition;
-    /** Whether the journal was never truncated and has no installed snapshot. The writer thread may set it. */
-    private volatile boolean isWhole = true;
-    /** Whether the journal contains the entry that announces a restore. Set by the writer thread. */
-    private volatile boolean isRestored;
-
-    /** The format if it is one of those that are synced before their first entry; otherwise 0. */
-    private volatile int syncedFormat;
-
+    private volatile int format;
     private long durablePosition;
     private long bootId;
     private int state;
@@ -92,7 +71,7 @@ final class Mark implements AutoCloseable
     {
         final UnsafeBuffer content = new UnsafeBuffer(new byte[2 * COPY_LENGTH]);
         final UnsafeBuffer first = new UnsafeBuffer(content, 0, COPY_LENGTH);
-        SmallFile.putHead(first, MAGIC, WHOLE_FORMAT);
+        SmallFile.putHead(first, MAGIC, FORMAT_VERSION);
         first.putLong(24, startPosition, LITTLE_ENDIAN);
         SmallFile.putChecksum(first, CHECKSUM_OFFSET);
         SmallFile.write(storage, NEW_NAME, NAME, content);
@@ -212,58 +191,20 @@ final class Mark implements AutoCloseable
         storeAndForce();
     }
 
-    /** Raises the format before the writer thread appends a snapshot record, which older releases cannot read. */
-    void onSnapshot()
-    {
-        isWhole = false;
-    }
-
-    /** Raises the format before the entry that announces a restore is appended. Older releases do not know its kind. */
-    void onRestored()
-    {
-        isRestored = true;
-    }
-
     /**
-     * Raises the format and syncs this file. Call this before appending an entry that opens a producer. Releases before
-     * 0.2.0 would mistake that entry for an ordinary session and lose the producer, so the new format must reach the
-     * disk first. This blocks the writer thread once per journal.
+     * Moves the journal to the current format. The writer thread calls this before it appends an entry or a snapshot
+     * record. Until then the directory keeps its format, so a member that could not join its cluster can still run the
+     * release that it had. Only the first call takes the lock.
      */
-    synchronized void onProducer()
+    void upgrade()
     {
-        raiseAndForce(PRODUCERS_FORMAT);
-    }
-
-    /** Like {@link #onProducer}, for an entry that activates a version. Releases before 0.3.0 do not know its kind. */
-    synchronized void onVersion()
-    {
-        raiseAndForce(VERSIONS_FORMAT);
-    }
-
-    /** Like {@link #onProducer}, for a subject or a rejection. Only the first call takes the lock. */
-    void onSubjects()
-    {
-        if (!hasSubjects())
+        if (format != FORMAT_VERSION)
         {
             synchronized (this)
             {
-                raiseAndForce(FORMAT_VERSION);
+                format = FORMAT_VERSION;
+                store();
             }
-        }
-    }
-
-    /** Any thread may call this. */
-    boolean hasSubjects()
-    {
-        return syncedFormat == FORMAT_VERSION;
-    }
-
-    private void raiseAndForce(final int format)
-    {
-        if (syncedFormat < format)
-        {
-            syncedFormat = format;
-            storeAndForce();
         }
     }
 
@@ -274,7 +215,6 @@ final class Mark implements AutoCloseable
     synchronized void truncate(final long newFirstPosition, final boolean isForced)
     {
         firstPosition = newFirstPosition;
-        isWhole = false;
         store();
         store();
         if (isForced)
@@ -339,22 +279,20 @@ final class Mark implements AutoCloseable
         bootId = source.getLong(32, LITTLE_ENDIAN);
         state = source.getInt(40, LITTLE_ENDIAN);
         level = source.getInt(44, LITTLE_ENDIAN) == 0 ? Durability.FLUSHED : Durability.WRITTEN;
-        isWhole = checksumOffset(source) == CHECKSUM_OFFSET;
-        isRestored = SmallFile.formatVersion(source) == RESTORED_FORMAT;
-        syncedFormat = SmallFile.formatVersion(source) >= PRODUCERS_FORMAT ? SmallFile.formatVersion(source) : 0;
-        firstPosition = isWhole ? 0 : source.getLong(FIRST_POSITION_OFFSET, LITTLE_ENDIAN);
+        final int stored = SmallFile.formatVersion(source);
+        format = OldMarks.withCurrentLayout(stored);
+        firstPosition = OldMarks.isShort(stored) ? 0 : source.getLong(FIRST_POSITION_OFFSET, LITTLE_ENDIAN);
     }
 
     private static int checksumOffset(final UnsafeBuffer source)
     {
-        return SmallFile.formatVersion(source) == WHOLE_FORMAT ? CHECKSUM_OFFSET : TRUNCATED_CHECKSUM_OFFSET;
+        return OldMarks.isShort(SmallFile.formatVersion(source)) ? OldMarks.SHORT_CHECKSUM_OFFSET : CHECKSUM_OFFSET;
     }
 
     private void store()
     {
         counter++;
-        SmallFile.putHead(copy, MAGIC,
-            syncedFormat != 0 ? syncedFormat : isRestored ? RESTORED_FORMAT : isWhole ? WHOLE_FORMAT : CUT_FORMAT);
+        SmallFile.putHead(copy, MAGIC, format);
         copy.putInt(12, life, LITTLE_ENDIAN);
         copy.putLong(16, counter, LITTLE_ENDIAN);
         copy.putLong(24, durablePosition, LITTLE_ENDIAN);
@@ -362,9 +300,8 @@ final class Mark implements AutoCloseable
         copy.putInt(40, state, LITTLE_ENDIAN);
         copy.putInt(44, level == Durability.FLUSHED ? 0 : 1, LITTLE_ENDIAN);
         copy.putLong(FIRST_POSITION_OFFSET, firstPosition, LITTLE_ENDIAN);
-        final int checksumOffset = checksumOffset(copy);
         // This runs after every fsync, so it avoids SmallFile's checksum, which allocates.
-        copy.putInt(checksumOffset, crc.reset().update(copy, 0, checksumOffset).value(), LITTLE_ENDIAN);
+        copy.putInt(CHECKSUM_OFFSET, crc.reset().update(copy, 0, CHECKSUM_OFFSET).value(), LITTLE_ENDIAN);
         file.put((int)(counter & 1) * COPY_LENGTH, copyBytes);
     }
 

@@ -20,6 +20,6 @@
  * <dt>Only for compatibility</dt>
  * <dd>{@link JournalConfig}</dd>
  * </dl>
- * May import: port, protocol, and the interface {@code KnownVotes}.
+ * May import: oldformats, port, protocol, and the interface {@code KnownVotes}.
  */
 package io.synod.journal;

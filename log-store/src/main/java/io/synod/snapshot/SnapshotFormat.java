@@ -16,7 +16,7 @@ import java.util.zip.CRC32C;
  */
 final class SnapshotFormat
 {
-    /** The newest format. Only a snapshot with attached files has it, so that older releases can read the others. */
+    /** The format of a snapshot with attached files. All others have format 1: the number serves as a flag. */
     static final int FORMAT = 2;
     static final int FORMAT_OFFSET = 8;
     static final ByteOrder BYTE_ORDER = ByteOrder.LITTLE_ENDIAN;

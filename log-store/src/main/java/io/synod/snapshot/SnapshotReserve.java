@@ -13,7 +13,6 @@ import io.synod.snapshot.SnapshotStorage.SnapshotFile;
  */
 final class SnapshotReserve
 {
-    /** The file's name. Older releases ignore the file, because they do not know this name. */
     static final String NAME = "reserve";
 
     private final SnapshotStorage storage;

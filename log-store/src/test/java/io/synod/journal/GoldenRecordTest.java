@@ -168,7 +168,7 @@ final class GoldenRecordTest
     {
         IntStream.range(0, 44).forEach(i -> assertRefused(SEGMENT, i));
         IntStream.range(0, 60).forEach(i -> assertRefused(Identity.NAME, i));
-        IntStream.range(0, 52).forEach(i -> assertRefused(Mark.NAME, i, 512 + i));
+        IntStream.range(0, 60).forEach(i -> assertRefused(Mark.NAME, i, 512 + i));
     }
 
     private StorageFault assertRefused(final String name, final int... offsets)

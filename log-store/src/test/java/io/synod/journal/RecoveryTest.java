@@ -347,7 +347,7 @@ final class RecoveryTest
         openWith(1).close();
         storage.flip(name, 8, 8);
         storage.flip(name, 16, 1);
-        final int newest = Mark.NAME.equals(name) ? 6 : Identity.NAME.equals(name) ? 1 : 2;
+        final int newest = Mark.NAME.equals(name) ? 7 : Identity.NAME.equals(name) ? 1 : 2;
 
         assertMessage(assertThrows(StorageFault.class, this::reopen),
             name + ": has format version 9", "reads only up to " + newest, "newer");

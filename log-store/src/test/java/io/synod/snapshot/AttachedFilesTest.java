@@ -235,7 +235,7 @@ class AttachedFilesTest
     }
 
     @Test
-    void onlyASnapshotWithFilesHasTheFormatThatOlderReleasesReject() throws IOException
+    void onlyASnapshotWithFilesHasFormatTwo() throws IOException
     {
         assertEquals(1, image(store, write(store, 1))[SnapshotFormat.FORMAT_OFFSET]);
         assertEquals(2, image(store, write(store, 2, "a"))[SnapshotFormat.FORMAT_OFFSET]);

@@ -45,7 +45,7 @@ final class FeederAgent implements Agent
         metrics = member.metrics;
         disk = new DiskReport(member, journal, hasMachine);
         snapshots = member.snapshots.newTransfer(hasMachine);
-        backups = member.snapshots.newBackupSender(reader, hasMachine, member.journal::hasSubjects);
+        backups = member.snapshots.newBackupSender(reader, hasMachine);
         final Tuning tuning = member.config.tuning();
         feeds = new FeedTable(reader, tuning.commandsPart(), tuning.feedHeartbeatNs(), links.isNamedLog());
         this.onWork = onWork;

@@ -43,15 +43,14 @@ public final class BackupSender implements AutoCloseable
 
     /** The parts of a member that a backup is made of. */
     public record Parts(
-        SnapshotStore store, SnapshotMailbox mailbox, EntryReader log, Consumer<Throwable> reports, Skips skips,
-        BooleanSupplier hasSubjects)
+        SnapshotStore store, SnapshotMailbox mailbox, EntryReader log, Consumer<Throwable> reports, Skips skips)
     {
         /** The parts of a member that has no directory. */
         public Parts(
             final SnapshotStore store, final SnapshotMailbox mailbox, final EntryReader log,
             final Consumer<Throwable> reports)
         {
-            this(store, mailbox, log, reports, () -> SkippedLines.NONE, () -> false);
+            this(store, mailbox, log, reports, () -> SkippedLines.NONE);
         }
     }
 
@@ -274,8 +273,7 @@ public final class BackupSender implements AutoCloseable
         }
         return new BackupSource(
             new BackupHead(clusterId, wallClockMs.getAsLong(), firstSlot, decidedThrough,
-                snapshot == null ? null : snapshot.info()).with(skipped)
-                .withSubjects(parts.hasSubjects.getAsBoolean()),
+                snapshot == null ? null : snapshot.info()).with(skipped),
             snapshot, parts.log::read);
     }
 

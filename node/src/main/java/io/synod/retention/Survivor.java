@@ -353,7 +353,7 @@ public final class Survivor implements AutoCloseable
         final ExtendedLog log =
             new ExtendedLog(journal::read, lastSlot, snapshot == null ? null : snapshot.head(), commands);
         final BackupHead head = new BackupHead(files.clusterId(), writtenMs, firstSlot, log.lastSlot(),
-            snapshot == null ? null : snapshot.info()).with(skipped).withSubjects(files.hasSubjects());
+            snapshot == null ? null : snapshot.info()).with(skipped);
         final UnsafeBuffer piece = new UnsafeBuffer(new byte[PIECE_LENGTH]);
         try (BackupSource source = new BackupSource(head, snapshot, log))
         {

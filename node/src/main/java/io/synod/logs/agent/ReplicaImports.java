@@ -50,7 +50,6 @@ final class ReplicaImports implements AutoCloseable
 
     private final MemberConfig node;
     private final HeapBudget heap;
-    private final FeatureLevel level;
     private final NamedLogs logs;
     private final IntPredicate dropped;
     private final Predicate<LogPlan> holdsStateInHeap;
@@ -69,7 +68,6 @@ final class ReplicaImports implements AutoCloseable
         this.holdsStateInHeap = holdsStateInHeap;
         node = context.node();
         heap = context.heap();
-        level = context.gate().records().level();
         this.logs = logs;
         this.dropped = dropped;
         directories = new LogDirectories(node.directory());
@@ -154,11 +152,6 @@ final class ReplicaImports implements AutoCloseable
             staged.of(plan.id()), NamedConfig.journal(node.journal(), node.replica().limits(), plan.id()),
             source.through(), () -> staged.write(plan));
         checkHeap(plan, backup);
-        // The replica would raise the feature level when it opens, which cuts off all older members.
-        if (backup.head().hasSubjects() && !level.require(FeatureLevel.RELEASE_1_1))
-        {
-            throw new IOException("the backup has subjects, which need release 1.1.0 on all members: upgrade them");
-        }
         directories.rename(staged.of(plan.id()), directory);
         deleteIncomplete();
     }

@@ -65,12 +65,10 @@ public final class MemberSnapshots implements AutoCloseable
     }
 
     /** Creates the backup sender. It runs on the feeder thread, which may block on the disk. */
-    public BackupSender newBackupSender(
-        final EntryReader log, final boolean hasMachine, final BooleanSupplier hasSubjects)
+    public BackupSender newBackupSender(final EntryReader log, final boolean hasMachine)
     {
         return new BackupSender(
-            new BackupSender.Parts(
-                store, mailbox, log, reports, () -> SkippedLines.read(config.directory()), hasSubjects),
+            new BackupSender.Parts(store, mailbox, log, reports, () -> SkippedLines.read(config.directory())),
             hasMachine, config.identity().clusterId(), config.environment()::time, MemberConfig.MAX_PART_LENGTH);
     }
 

@@ -23,8 +23,7 @@ import io.synod.member.membership.ChecksummedText;
  * {@code manifest}, next to the file {@code <id>.synod} of each log. {@link PartialSet} writes such a directory, and
  * {@link StoredBackup} reads any backup.
  * <p>
- * A manifest is written in format 1, which release 0.1.0 can read. Format 2 is used only if the manifest reports
- * problems, or has log options that 0.1.0 does not know.
+ * A manifest has format 2. Format 1 is a subset: it has only the lines of the logs.
  *
  * @param logs     the copied logs, ordered by id. The main log, if included, has id 0 and comes first.
  * @param missing  the logs that belong in this backup, but could not be copied.
@@ -179,25 +178,14 @@ public record BackupSet(long writtenMs, List<Log> logs, Cut cut, List<Missing> m
     /** The manifest without its checksum. */
     String text()
     {
-        final boolean isPlain = problems().isEmpty() && logs.stream().noneMatch(log -> hasNewOptions(log.options));
         final List<String> lines = new ArrayList<>();
-        lines.add("synod-backup-set " + (isPlain ? 1 : 2) + " " + writtenMs);
+        lines.add("synod-backup-set 2 " + writtenMs);
         logs.forEach(log -> lines.add(
             log.id + " " + log.through + " " + Long.toHexString(log.digest) + " " + log.name + " " + log.options));
-        if (!isPlain)
-        {
-            lines.add(CUT + cut);
-            missing.forEach(log -> lines.add("missing " + log.id + " " + log.name + " " + printable(log.reason)));
-            warnings.forEach(warning -> lines.add(WARNING + printable(warning)));
-        }
+        lines.add(CUT + cut);
+        missing.forEach(log -> lines.add("missing " + log.id + " " + log.name + " " + printable(log.reason)));
+        warnings.forEach(warning -> lines.add(WARNING + printable(warning)));
         return String.join("\n", lines) + "\n";
-    }
-
-    /** Whether a log has options that release 0.1.0 would drop or misunderstand in a restore. */
-    private static boolean hasNewOptions(final LogOptions options)
-    {
-        return options.retentionMaxBytes().isPresent() || options.leader().isPresent() ||
-            options.properties().keySet().stream().anyMatch(key -> key.startsWith("synod."));
     }
 
     private static String printable(final String text)

@@ -135,14 +135,12 @@ final class StoredBackupTest
     }
 
     @Test
-    void onlyAManifestThatTheLastReleaseWouldMisreadHasTheNewFormat() throws IOException
+    void aManifestHasFormatTwoAndFormatOneIsRead() throws IOException
     {
         final List<BackupSet.Log> logs = List.of(new BackupSet.Log(2, 5, 0xab, "a", LogOptions.defaults()));
-        assertEquals(
-            "synod-backup-set 1 7\n2 5 ab a " + LogOptions.defaults() + "\n", new BackupSet(7, logs).text());
-        final LogOptions capped = LogOptions.defaults().withRetentionMaxBytes(1 << 30);
-        assertTrue(new BackupSet(7, List.of(new BackupSet.Log(2, 5, 0xab, "a", capped))).text()
-            .startsWith("synod-backup-set 2 7\n"));
+        final String line = "2 5 ab a " + LogOptions.defaults();
+        assertEquals("synod-backup-set 2 7\n" + line + "\ncut CONSISTENT\n", new BackupSet(7, logs).text());
+        assertEquals(new BackupSet(7, logs), BackupSet.parse("old", List.of("synod-backup-set 1 7", line)));
 
         for (final BackupSet set : List.of(new BackupSet(7, logs, BackupSet.Cut.NONE, List.of(), List.of("mind this")),
             new BackupSet(

@@ -19,8 +19,6 @@ public record Rot(BlockStorage storage, int segmentLength, SimRandom random)
 {
     private static final int RECENT_RECORDS = 8;
     private static final int MARK_COPY_LENGTH = 512;
-    /** The first format in which the mark file records where the journal begins. */
-    private static final int TRUNCATED_FORMAT = 2;
 
     /** A longer body may have been verified within the last milliseconds, and is then not verified again. */
     private static final int MAX_DECAYING_LENGTH = 1024;
@@ -207,7 +205,7 @@ public record Rot(BlockStorage storage, int segmentLength, SimRandom random)
         final UnsafeBuffer mark = storage.bytes("mark");
         for (int copy = 0; copy < mark.capacity(); copy += MARK_COPY_LENGTH)
         {
-            if (mark.getInt(copy + 8) >= TRUNCATED_FORMAT && position < mark.getLong(copy + 48))
+            if (position < mark.getLong(copy + 48))
             {
                 return false;
             }
