@@ -45,7 +45,7 @@ public final class SnapshotSections
 
     /**
      * The timers that the state machine schedules in {@code onStart}: their number, and each id, as big-endian longs.
-     * Releases before 0.3.0 neither write nor read this section.
+     * A stored snapshot may lack this section.
      */
     public static final int START_TIMERS = 5;
 

@@ -80,7 +80,7 @@ public final class MemberSnapshots implements AutoCloseable
     private long longestSessions()
     {
         final Limits limits = config.replica().limits();
-        // A session's sequences are stored once for older releases, and once as runs.
+        // A session's sequences are stored twice: one by one, and as runs.
         return limits.maxSessions() * (SESSION_LENGTH + (2L * limits.rememberedRequests() + 2) * Long.BYTES);
     }
 

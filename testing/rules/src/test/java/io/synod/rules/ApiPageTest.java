@@ -174,11 +174,8 @@ final class ApiPageTest
             final Stream<Path> files = Stream.concat(docs, Stream.of(ROOT.resolve("README.md")));
             for (final Path page : files.filter(file -> file.toString().endsWith(".md")).toList())
             {
-                if (!page.endsWith("earlier-releases.md"))
-                {
-                    DEPRECATED_CALL.matcher(Files.readString(page)).results()
-                        .forEach(call -> shown.add(ROOT.relativize(page) + ": " + call.group()));
-                }
+                DEPRECATED_CALL.matcher(Files.readString(page)).results()
+                    .forEach(call -> shown.add(ROOT.relativize(page) + ": " + call.group()));
             }
         }
         assertEquals(List.of(), shown, "show the replacement that the method's Javadoc names");

@@ -17,7 +17,7 @@ import static io.synod.simulator.run.DirectedRun.MS;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * A {@linkplain DirectedRun directed run} in which a member restarts from snapshots as release 0.3.0 wrote them. They
+ * A {@linkplain DirectedRun directed run} in which a member restarts from snapshots without runs of sequences. They
  * have only the last few sequences of a producer's open session, but the producer's numbers must continue.
  */
 public final class OldSnapshotsRun
