@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.backup;
 
-import io.synod.journal.oldformats.OldBackups;
 import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32C;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.journal.oldformats.OldBackups;
 import io.synod.protocol.Entry;
 import io.synod.snapshot.SnapshotHead;
 import io.synod.snapshot.SnapshotInfo;

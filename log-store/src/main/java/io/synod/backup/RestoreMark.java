@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.backup;
 
-import io.synod.journal.oldformats.OldRestoreMark;
-import java.util.Optional;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -11,10 +9,12 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Optional;
 import java.util.Set;
 
 import io.synod.journal.DiskStorage;
 import io.synod.journal.StorageFault;
+import io.synod.journal.oldformats.OldRestoreMark;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.Slot;
 import io.synod.system.PortableFiles;

@@ -15,10 +15,8 @@ import io.synod.annotation.Internal;
 import io.synod.port.AcceptorState;
 import io.synod.port.Journal;
 import io.synod.port.RecordHandler;
-import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.Entry;
 import io.synod.protocol.EntryChecksum;
-import io.synod.protocol.EntryKind;
 import io.synod.protocol.Slot;
 import io.synod.protocol.Verify;
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.journal;
 
-import io.synod.journal.oldformats.OldMarks;
 import java.nio.ByteBuffer;
 
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.journal.oldformats.OldMarks;
 import io.synod.protocol.BufferCrc;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;

@@ -143,9 +143,9 @@ final class GoldenRecordTest
     {
         final UnsafeBuffer bytes = storage.bytes(Mark.NAME);
         final int newest = bytes.getLong(16) > bytes.getLong(512 + 16) ? 0 : 512;
-        assertBytes(Mark.NAME, newest, 56, """
-            53594e4f444d524b 0100000001000000 0600000000000000 281f000000000000
-            0100000000000000 0100000000000000 62253eff00000000
+        assertBytes(Mark.NAME, newest, 64, """
+            53594e4f444d524b 0700000001000000 0600000000000000 281f000000000000
+            0100000000000000 0100000000000000 0000000000000000 6805f15d00000000
             """);
     }
 

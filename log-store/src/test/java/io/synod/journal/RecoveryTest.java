@@ -350,7 +350,7 @@ final class RecoveryTest
         final int newest = Mark.NAME.equals(name) ? 7 : Identity.NAME.equals(name) ? 1 : 2;
 
         assertMessage(assertThrows(StorageFault.class, this::reopen),
-            name + ": has format version 9", "reads only up to " + newest, "newer");
+            name + ": has format version " + (Mark.NAME.equals(name) ? 15 : 9), "reads only up to " + newest, "newer");
     }
 
     @Test
@@ -360,7 +360,7 @@ final class RecoveryTest
         storage.flip(Mark.NAME, 512 + 8, 8);
         storage.flip(Mark.NAME, 512 + 16, 1);
 
-        assertMessage(assertThrows(StorageFault.class, this::reopen), "mark: has format version 9", "reads only up " +
+        assertMessage(assertThrows(StorageFault.class, this::reopen), "mark: has format version 15", "reads only up " +
             "to 6");
     }
 

@@ -31,7 +31,6 @@ import io.synod.logs.LogPlan;
 import io.synod.logs.NamedConfig;
 import io.synod.logs.NodeContext;
 import io.synod.member.config.MemberConfig;
-import io.synod.member.peers.FeatureLevel;
 import io.synod.protocol.MemberSet;
 import io.synod.spi.ReservedProperties;
 import io.synod.support.FileTrees;

@@ -2,7 +2,6 @@
 package io.synod.member.storage;
 
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 import org.agrona.CloseHelper;
