@@ -361,7 +361,7 @@ final class RecoveryTest
         storage.flip(Mark.NAME, 512 + 16, 1);
 
         assertMessage(assertThrows(StorageFault.class, this::reopen), "mark: has format version 15", "reads only up " +
-            "to 6");
+            "to 7");
     }
 
     @Test
