@@ -7,8 +7,7 @@
     Requests have ids 1 to 20, 45 to 47, 54, 55 and 58 to 60, answers 21 to 40, 44, 48 and 50 to 53; the data of subscriptions has ids 41 to 43 and a separate
     stream, so that a client that is slow to read commands still gets its acknowledgements.
 
-    The version in a client's frames also declares which stored formats it can read. Releases 0.2.0 and 0.3.0 both have
-    version 4. Version 5 declares all formats of 0.3.0, and version 6 subjects.
+    Members and clients speak versions 6 (release 1.1.0) and 7. Both refuse lower versions: see ClientVersions.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.synod.codecs.client"
@@ -167,8 +166,8 @@
         <field name="maxInFlight" id="7" type="int32" description="Requests of one session without an answer"/>
         <field name="isJournalFull" id="8" type="int32" description="1 if entries are refused for want of room"/>
         <field name="refusal" id="9" type="int32" description="0, or why the member serves this client no further"/>
-        <field name="formation" id="10" type="int64" sinceVersion="1" description="Which cluster: another one after a restore"/>
-        <field name="wideWindow" id="11" type="int32" sinceVersion="6" description="Requests in flight with AppendWide; 0 if not offered"/>
+        <field name="formation" id="10" type="int64" description="Which cluster: another one after a restore"/>
+        <field name="wideWindow" id="11" type="int32" description="Requests in flight with AppendWide; 0 if not offered"/>
     </sbe:message>
 
     <sbe:message name="SessionOpened" id="22" description="The answer to OpenSession">
@@ -230,14 +229,14 @@
         <field name="faultySlots" id="17" type="int32" description="Damaged and not brought back yet"/>
         <field name="isJournalFull" id="18" type="int32" description="1 if entries are refused for want of room"/>
         <field name="hasHole" id="19" type="int32" description="1 if decided slots below the chain are missing"/>
-        <field name="release" id="27" type="Release" sinceVersion="3" description="Of the member's build"/>
-        <field name="forces" id="28" type="int64" sinceVersion="3" description="Of the journal to the disk since the start"/>
-        <field name="backupAgeMs" id="29" type="int64" sinceVersion="3" description="Since the member last gave a whole backup; -1: never"/>
-        <field name="commandTimes" id="30" type="Times" sinceVersion="3" description="From the arrival of a command until its client is told"/>
-        <field name="forceTimes" id="31" type="Times" sinceVersion="3" description="Of the journal to the disk"/>
-        <field name="featureLevel" id="32" type="int32" sinceVersion="5" description="A version of the peer schema that all members have reached"/>
-        <field name="undeclaredReaders" id="33" type="int32" sinceVersion="5" description="Connections of schema 4 or older that read named logs"/>
-        <field name="isSealed" id="34" type="int32" sinceVersion="5" description="1 if it durably refuses commands, and has none that are undecided"/>
+        <field name="release" id="27" type="Release" description="Of the member's build"/>
+        <field name="forces" id="28" type="int64" description="Of the journal to the disk since the start"/>
+        <field name="backupAgeMs" id="29" type="int64" description="Since the member last gave a whole backup; -1: never"/>
+        <field name="commandTimes" id="30" type="Times" description="From the arrival of a command until its client is told"/>
+        <field name="forceTimes" id="31" type="Times" description="Of the journal to the disk"/>
+        <field name="featureLevel" id="32" type="int32" description="A version of the peer schema that all members have reached"/>
+        <field name="reserved" id="33" type="int32" description="0"/>
+        <field name="isSealed" id="34" type="int32" description="1 if it durably refuses commands, and has none that are undecided"/>
         <group name="members" id="20" dimensionType="groupSize" description="All of the membership, itself included">
             <field name="memberId" id="21" type="int32" description="Which"/>
             <field name="isHeard" id="22" type="int32" description="1 if heard within the leader timeout"/>
@@ -288,7 +287,7 @@
     <sbe:message name="MemberChanged" id="33" description="The answer to ChangeMember">
         <field name="nonce" id="1" type="int64" description="Of the order"/>
         <field name="result" id="2" type="int64" description="Slot of the change; or a code of Proposal"/>
-        <field name="isDecided" id="3" type="int32" sinceVersion="3" description="Flag: the change is in force. Not known of earlier versions"/>
+        <field name="isDecided" id="3" type="int32" description="1 if the result is a slot: the change is in force"/>
     </sbe:message>
 
     <sbe:message name="ClusterMembers" id="34" description="Who the members are, if that has changed since the cluster was formed">
@@ -305,7 +304,7 @@
     </sbe:message>
 
     <sbe:message name="AnswerPart" id="36"
-                 description="A part of a long answer of a state machine; only for clients that speak version 2">
+                 description="A part of a long answer of a state machine">
         <field name="source" id="1" type="int64" description="Session of the command, or nonce of the query"/>
         <field name="requestId" id="2" type="int64" description="Of the command; 0: answers a query"/>
         <field name="result" id="3" type="Sequence" description="Of the command; or the last one that the state has"/>
@@ -315,7 +314,7 @@
     </sbe:message>
 
     <sbe:message name="AnswersLost" id="37"
-                 description="These answers are no longer kept; only for clients that speak version 2">
+                 description="These answers are no longer kept">
         <field name="sessionId" id="1" type="SessionId" description="Whose"/>
         <field name="throughRequestId" id="2" type="RequestId" description="Up to this request"/>
     </sbe:message>
@@ -362,8 +361,8 @@
         <field name="supported" id="3" type="int32" description="The newest version that the member's code supports; up to 65535"/>
         <field name="active" id="4" type="int32" description="As far as the member has applied the log; up to 65535"/>
         <field name="isAutomatic" id="5" type="int32" description="1 if the member allows an activation without an operator"/>
-        <field name="stored" id="7" type="int32" sinceVersion="5" description="The oldest version of a service that a snapshot may need, or 0"/>
-        <field name="detailHash" id="8" type="int64" sinceVersion="5" description="Of the full description; any value"/>
+        <field name="stored" id="7" type="int32" description="The oldest version of a service that a snapshot may need, or 0"/>
+        <field name="detailHash" id="8" type="int64" description="Of the full description; any value"/>
         <data name="names" id="6" type="body" description="ASCII: the state machine's name, a space and the log's; each may be empty"/>
     </sbe:message>
 
@@ -389,7 +388,7 @@
         <field name="state" id="5" type="int32" description="See SkipState"/>
     </sbe:message>
 
-    <sbe:message name="CommandSkipped" id="57" description="In place of a Result; only for clients that speak version 5">
+    <sbe:message name="CommandSkipped" id="57" description="In place of a Result">
         <field name="sessionId" id="1" type="SessionId" description="Whose"/>
         <field name="requestId" id="2" type="RequestId" description="Which"/>
     </sbe:message>
@@ -439,20 +438,20 @@
         <field name="subscriptionId" id="1" type="int64" description="Which"/>
         <field name="byteLimit" id="2" type="int64" description="Bytes since the subscription began, as SubscriptionCredit counts them"/>
     </sbe:message>
-    <sbe:message name="AppendAtomic" id="46" sinceVersion="4" description="A request: as AppendBatch, but all commands go into one entry, or none does">
+    <sbe:message name="AppendAtomic" id="46" description="A request: as AppendBatch, but all commands go into one entry, or none does">
         <field name="sessionId" id="1" type="SessionId" description="The session of the requests"/>
         <field name="requestId" id="2" type="RequestId" description="The first command's; the others follow without gaps"/>
         <data name="commands" id="3" type="body" description="For each command its length, an int32, and its bytes"/>
     </sbe:message>
 
-    <sbe:message name="AppendWide" id="58" sinceVersion="6" description="A request: as AppendBatch, but beyond maxInFlight">
+    <sbe:message name="AppendWide" id="58" description="A request: as AppendBatch, but beyond maxInFlight">
         <field name="sessionId" id="1" type="SessionId" description="The session of the requests"/>
         <field name="requestId" id="2" type="RequestId" description="The first command's; the others follow without gaps"/>
         <field name="oldestRequestId" id="4" type="RequestId" description="The session's oldest request without an acknowledgement"/>
         <data name="commands" id="3" type="body" description="For each command its length, an int32, and its bytes"/>
     </sbe:message>
 
-    <sbe:message name="AppendTagged" id="59" sinceVersion="6" description="A request: commands with subjects or conditions">
+    <sbe:message name="AppendTagged" id="59" description="A request: commands with subjects or conditions">
         <field name="sessionId" id="1" type="SessionId" description="The session of the requests"/>
         <field name="requestId" id="2" type="RequestId" description="The first command's; the others follow without gaps"/>
         <field name="oldestRequestId" id="4" type="RequestId" description="As in AppendWide; 0 within maxInFlight"/>
@@ -460,14 +459,14 @@
         <data name="commands" id="3" type="body" description="For each command its length, an int32, and a TaggedCommand"/>
     </sbe:message>
 
-    <sbe:message name="SubscribeFiltered" id="60" sinceVersion="6" description="A request: as Subscribe, for some subjects only">
+    <sbe:message name="SubscribeFiltered" id="60" description="A request: as Subscribe, for some subjects only">
         <field name="subscriptionId" id="1" type="int64" description="The client's own; comes with the commands"/>
         <field name="fromSequence" id="2" type="Sequence" description="Of the first command wanted, from 1"/>
         <field name="filterFromSequence" id="3" type="Sequence" description="The commands before this one all pass"/>
         <data name="patterns" id="4" type="body" description="Lines of UTF-8: a subject, or a prefix and an asterisk"/>
     </sbe:message>
 
-    <sbe:message name="OpenProducer" id="47" sinceVersion="4" description="A request: opens a session under a producer's name; the leader responds">
+    <sbe:message name="OpenProducer" id="47" description="A request: opens a session under a producer's name; the leader responds">
         <field name="nonce" id="1" type="int64" description="Returned in the response"/>
         <field name="epoch" id="2" type="int64" description="The claimed epoch, from 1"/>
         <field name="instance" id="3" type="int64" description="Random; the same in all claims of one producer object"/>
@@ -477,7 +476,7 @@
         <data name="name" id="7" type="body" description="1 to 128 printable ASCII characters without spaces"/>
     </sbe:message>
 
-    <sbe:message name="ProducerOpened" id="48" sinceVersion="4" description="The response to OpenProducer">
+    <sbe:message name="ProducerOpened" id="48" description="The response to OpenProducer">
         <field name="nonce" id="1" type="int64" description="The request's"/>
         <field name="result" id="2" type="int64" description="The session id, or a negative code of Proposal"/>
         <field name="epoch" id="3" type="int64" description="The name's epoch if the claim was granted or stale; otherwise 0"/>

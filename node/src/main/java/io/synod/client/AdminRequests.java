@@ -59,7 +59,7 @@ public final class AdminRequests implements AdminReplyInbox
     }
 
     /** The reply to a membership change. The result is the slot of the change, or a code of {@code Proposal}. */
-    public record Changed(long result, boolean isDecided)
+    public record Changed(long result)
     {
     }
 
@@ -294,9 +294,9 @@ public final class AdminRequests implements AdminReplyInbox
     }
 
     @Override
-    public void onMemberChanged(final int memberId, final long nonce, final long result, final boolean isDecided)
+    public void onMemberChanged(final int memberId, final long nonce, final long result)
     {
-        onReply(memberId, nonce, new Changed(result, isDecided));
+        onReply(memberId, nonce, new Changed(result));
     }
 
     @Override

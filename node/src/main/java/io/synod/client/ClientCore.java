@@ -10,7 +10,6 @@ import io.synod.Appender;
 import io.synod.annotation.Internal;
 import io.synod.protocol.CommandList;
 import io.synod.protocol.MemberSet;
-import io.synod.protocol.Proposal;
 import io.synod.protocol.Rejection;
 import io.synod.session.ProducerState;
 import io.synod.transport.client.AckRuns;
@@ -31,9 +30,6 @@ public final class ClientCore extends MemberCore
     public static final AckHandler NO_COMMANDS = NoRequests.INSTANCE;
 
     public static final AnswerHandler NO_QUERIES = NoRequests.INSTANCE;
-
-    /** The result of an atomic append if the leader's release does not support atomic appends. */
-    public static final long UNSUPPORTED = -100;
 
     private final SessionRequest sessionRequest;
     private final PendingCommands commands;
@@ -150,7 +146,7 @@ public final class ClientCore extends MemberCore
      * Offers a {@link CommandList} of two or more commands, to be appended atomically in one entry. Each command gets a
      * request id and an outcome.
      *
-     * @return the first request id; or a code of {@link Appender}, or {@link #UNSUPPORTED}.
+     * @return the first request id; or a code of {@link Appender}.
      */
     public long offerAll(final DirectBuffer list, final int offset, final int length, final int count)
     {
@@ -242,10 +238,6 @@ public final class ClientCore extends MemberCore
             return producer == null ? sessionRequest.open(links.outbox(members.leader()), nowNs) : openProducer();
         }
         doubt.work(nowNs);
-        if (sender.isStranded(nowNs))
-        {
-            return sessionRequest.close(links.outbox(members.leader()), sessionId(), nowNs);
-        }
         final int asked = commands.retry();
         final long refusal = commands.refusalOfFirst();
         return asked + (refusal != 0 ? refuseFirst(refusal) : flush());
@@ -253,10 +245,6 @@ public final class ClientCore extends MemberCore
 
     private int openProducer()
     {
-        if (producer.failure() == null && members.isLeaderTooOld())
-        {
-            onProducerRejected(Proposal.OLDER_MEMBER, 0);
-        }
         return producer.failure() == null ? sessionRequest.open(links.outbox(members.leader()), producer, nowNs) : 0;
     }
 

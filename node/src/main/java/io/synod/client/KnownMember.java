@@ -15,8 +15,8 @@ final class KnownMember
     boolean isSessionReported;
     /** Whether the member last reported that it accepts no more clients. */
     boolean isRefusing;
-    boolean knowsPositions;
-    boolean knowsFilters;
+    /** Whether the member's release is too old for this client. */
+    boolean isOutdated;
     long leaderBallot = Ballot.NONE;
     /** The membership that the member last reported; null before its first report. */
     ClusterMembers cluster;

@@ -29,6 +29,12 @@ abstract class MemberCore implements ReplyInbox
     }
 
     @Override
+    public final void onOutdatedMember(final int memberId)
+    {
+        members.onOutdated(memberId);
+    }
+
+    @Override
     public void onMachineStuck(final int memberId, final MachineMethod method)
     {
         members.onMachineStuck(memberId, method);

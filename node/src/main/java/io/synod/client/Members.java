@@ -37,7 +37,6 @@ public final class Members
     private int wideWindow;
     private long sessionTimeoutNs;
     private boolean isJournalFull;
-    private boolean knowsProducers = true;
     private boolean takesSubjects;
     private boolean checksPositions;
     /** The formation id, which changes when the cluster is created again or restored; 0 until a member has answered. */
@@ -119,8 +118,7 @@ public final class Members
 
     /**
      * Returns whether the cluster has been replaced, and if so discards what is known about the old cluster. A changed
-     * formation id means that a new cluster, perhaps restored from a backup, runs at the same addresses. Members of the
-     * first release do not report a formation id.
+     * formation id means that a new cluster, perhaps restored from a backup, runs at the same addresses.
      */
     boolean checkReplaced(final MemberState state)
     {
@@ -179,6 +177,7 @@ public final class Members
             {
                 member.refusal = Refusals.NONE;
                 member.isRefusing = false;
+                member.isOutdated = false;
                 markDisconnected(member);
             }
             else
@@ -243,8 +242,7 @@ public final class Members
         intervals.sessionTimeoutNs(state.sessionTimeoutNs());
         member.refusal = state.isLeader() ? state.refusal() : Refusals.NONE;
         member.isRefusing = state.refusal() != Refusals.NONE;
-        member.knowsPositions = state.knowsPositions();
-        member.knowsFilters = state.knowsFilters();
+        member.isOutdated = false;
         member.leaderBallot = state.leaderBallot();
         if (member.isRefusing)
         {
@@ -268,7 +266,6 @@ public final class Members
             maxInFlight = state.maxInFlight();
             wideWindow = state.wideWindow();
             sessionTimeoutNs = state.sessionTimeoutNs();
-            knowsProducers = state.knowsProducers();
             takesSubjects = state.takesSubjects();
             checksPositions = state.checksPositions();
         }
@@ -276,6 +273,37 @@ public final class Members
         {
             follow(NOBODY, leaderBallot);
         }
+    }
+
+    void onOutdated(final int memberId)
+    {
+        final KnownMember member = find(memberId);
+        if (member != null)
+        {
+            member.isOutdated = true;
+            markDisconnected(member);
+        }
+    }
+
+    /** Whether a member runs a release that is too old for this client. */
+    public boolean isOutdated(final int memberId)
+    {
+        return find(memberId) != null && memberOf[memberId].isOutdated;
+    }
+
+    /** Whether the leader or a majority {@link #isOutdated}. A single outdated follower is no obstacle. */
+    public boolean areOutdated()
+    {
+        if (leader != NOBODY)
+        {
+            return false;
+        }
+        int count = 0;
+        for (final KnownMember member : members)
+        {
+            count += member.isOutdated ? 1 : 0;
+        }
+        return 2 * count > members.length || isOutdated(newestLeader());
     }
 
     private void follow(final int memberId, final long ballot)
@@ -348,17 +376,6 @@ public final class Members
         return find(memberId) != null && memberOf[memberId].isRefusing;
     }
 
-    /** Whether a member that has replied supports named subscriptions. */
-    boolean knowsPositions(final int memberId)
-    {
-        return memberOf[memberId].knowsPositions;
-    }
-
-    boolean knowsFilters(final int memberId)
-    {
-        return memberOf[memberId].knowsFilters;
-    }
-
     /** Whether the leader takes subjects and conditions, as last reported. */
     boolean takesSubjects()
     {
@@ -378,7 +395,7 @@ public final class Members
         {
             return isJournalFull ? Appender.JOURNAL_FULL : 0;
         }
-        return hasLeader() ? Appender.CONNECTION_LIMIT : Appender.NOT_CONNECTED;
+        return areOutdated() ? Appender.UNSUPPORTED : hasLeader() ? Appender.CONNECTION_LIMIT : Appender.NOT_CONNECTED;
     }
 
     /** Whether a member reports that it leads, even if it has no connection left for this client. */
@@ -547,11 +564,5 @@ public final class Members
     public boolean isJournalFull()
     {
         return isJournalFull;
-    }
-
-    /** Whether the leader is known to run a release without producers and atomic appends. */
-    boolean isLeaderTooOld()
-    {
-        return leader != NOBODY && !knowsProducers;
     }
 }

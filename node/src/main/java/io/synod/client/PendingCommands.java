@@ -147,10 +147,6 @@ final class PendingCommands
     /** As {@link #add}, for a {@link CommandList}. Returns the first request id. */
     long addAll(final DirectBuffer list, final int offset, final int length, final int count)
     {
-        if (members.isLeaderTooOld())
-        {
-            return ClientCore.UNSUPPORTED;
-        }
         if (!window.canHold(length, count) || length > links.maxCommandLength() ||
             window.weight(length, count) > maxCommandLength())
         {
@@ -244,7 +240,7 @@ final class PendingCommands
             unsupportedSinceNs = unsupportedSinceNs == NEVER ? nowNs : unsupportedSinceNs;
             return nowNs - unsupportedSinceNs >= SUBJECTS_WAIT_NS ? Appender.UNSUPPORTED : 0;
         }
-        return members.isLeaderTooOld() && startsWithAtomic() ? ClientCore.UNSUPPORTED : 0;
+        return 0;
     }
 
     /** Called after the old cluster's session has ended. No waiting condition may be judged by the new log. */

@@ -5,7 +5,6 @@ import io.synod.annotation.Internal;
 import io.synod.client.AdminRequests.Positioned;
 import io.synod.protocol.Proposal;
 import io.synod.session.SavedPositions;
-import io.synod.transport.client.RequestOutbox;
 import io.synod.transport.client.SavedPosition;
 
 /**
@@ -41,18 +40,8 @@ public final class PositionSaver
     {
         refusal = 0;
         core.admin().ask(AdminRequests.LEADER, core.times.retryIntervalNs(),
-            (leader, nonce) -> send(leader, nonce, name, nextSequence), Positioned.class, this::onReply);
-    }
-
-    private boolean send(final RequestOutbox leader, final long nonce, final String name, final long nextSequence)
-    {
-        if (!core.members.knowsPositions(core.members.newestLeader()))
-        {
-            // A leader of an older release would not even reply.
-            refusal = Proposal.OLDER_MEMBER;
-            core.admin().cancel();
-        }
-        return isWaiting() && leader.sendSavePosition(nonce, name, nextSequence, filterId);
+            (leader, nonce) -> leader.sendSavePosition(nonce, name, nextSequence, filterId),
+            Positioned.class, this::onReply);
     }
 
     private boolean onReply(final int memberId, final Positioned reply)
@@ -63,8 +52,8 @@ public final class PositionSaver
             saved = reply.position();
         }
         // These results end the request. Any other is retried: a full journal, for example, may have space later.
-        return refusal == 0 || refusal == Proposal.SUBSCRIPTION_LIMIT || refusal == Proposal.OLDER_MEMBER ||
-            refusal == Proposal.NOT_OWNER || refusal == Proposal.OTHER_FILTER;
+        return refusal == 0 || refusal == Proposal.SUBSCRIPTION_LIMIT || refusal == Proposal.NOT_OWNER ||
+            refusal == Proposal.OTHER_FILTER;
     }
 
     /** Whether a position is waiting to be saved. None is saved once the cluster has been replaced. */

@@ -102,7 +102,7 @@ public final class ProducerCore
 
     ProducerClaim claim()
     {
-        // An instance that never held the name cannot resume, so members of every release answer a lookup.
+        // An instance that never held the name cannot resume, so the leader answers a lookup without opening a session.
         final ProducerClaim.Mode mode = hasOpened() || options.isLookup() ? ProducerClaim.Mode.RESUME :
             options.epoch().isPresent() ? ProducerClaim.Mode.TAKE_OVER : ProducerClaim.Mode.NEXT;
         return new ProducerClaim(name, mode, epoch, instance, options.startAfter(), options.expiry().toNanos());
@@ -197,11 +197,6 @@ public final class ProducerCore
         {
             fail(Reason.LIMIT_REACHED, "cannot be opened, because the log already has " + ProducerTable.MAX_PRODUCERS +
                 " producers: reuse a name, or wait until one expires (ProducerOptions.withExpiry)");
-        }
-        else if (code == Proposal.OLDER_MEMBER)
-        {
-            fail(Reason.UNSUPPORTED, "cannot be opened, because a member runs a release before 0.2.0, or has been " +
-                "unreachable since the leader started: upgrade or start it ('synod status' shows the releases)");
         }
         // Other codes, such as the one for a full disk, are temporary.
         return false;

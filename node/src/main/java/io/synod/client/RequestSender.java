@@ -78,12 +78,6 @@ final class RequestSender
         wide.forbid();
     }
 
-    /** See {@link WideWindow#isStranded}. */
-    boolean isStranded(final long nowNs)
-    {
-        return wide.isStranded(window.firstRequestId(), nowNs);
-    }
-
     /** Sends nothing until {@link #resume}, or the next session. */
     void hold()
     {
@@ -316,12 +310,12 @@ final class RequestSender
 
     /**
      * Sends an atomic append, if the limits allow. One that exceeds the limit of requests in flight is sent when
-     * nothing else is in flight. Members before 1.1 then forget the sequences of its first requests, but the client
+     * nothing else is in flight. Members may then forget the sequences of its first requests, but the client
      * derives them from the sequence of its last request.
      */
     private boolean sendAtomic(final int size, final long oldest, final long limit, final int maxCommandLength)
     {
-        return (nextToSend + size <= limit || nextToSend == oldest) && !members.isLeaderTooOld() &&
+        return (nextToSend + size <= limit || nextToSend == oldest) &&
             window.weight(nextToSend) <= maxCommandLength &&
             links.outbox(members.leader()).sendAppendAtomic(sessionId, nextToSend - sessionBase, window.buffer(),
                 window.offset(nextToSend) - RequestWindow.HEAD_LENGTH, window.batchLength(nextToSend, size));
@@ -334,7 +328,6 @@ final class RequestSender
             // It waits until it can be sent with the shorter head of the narrow window.
             return false;
         }
-        wide.onSent(nextToSend + size - 1);
         return outbox.sendAppendWide(sessionId, nextToSend - sessionBase, oldest - sessionBase, window.buffer(),
             window.offset(nextToSend) - RequestWindow.HEAD_LENGTH, window.batchLength(nextToSend, size));
     }
@@ -354,10 +347,6 @@ final class RequestSender
             isAtomic && oldest != 0)
         {
             return false;
-        }
-        if (oldest != 0)
-        {
-            wide.onSent(nextToSend - 1 + size);
         }
         return links.outbox(members.leader()).sendAppendTagged(sessionId, numberOf(nextToSend),
             oldest == 0 ? 0 : oldest - sessionBase, isAtomic, window.buffer(),

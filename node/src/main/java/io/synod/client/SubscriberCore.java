@@ -234,7 +234,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
             firstSequence = truncations.firstSequence(nextSequence, nowNs);
             return 0;
         }
-        if (filter != null && members.knowsFilters(serving) ?
+        if (filter != null ?
             !links.outbox(serving).sendSubscribeFiltered(subscriptionId + 1, nextSequence, filter) :
             !links.outbox(serving).sendSubscribe(subscriptionId + 1, nextSequence))
         {

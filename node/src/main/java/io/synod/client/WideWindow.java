@@ -9,16 +9,11 @@ final class WideWindow
 {
     /** Beyond this many bytes in flight, more only lengthen the queue before the disk. */
     private static final int MAX_BYTES = 2 << 20;
-    private static final long NEVER = Long.MAX_VALUE;
 
     private final Members members;
     private boolean isAllowed = true;
     /** The window stays narrow until this request is acknowledged. */
     private long narrowThrough;
-    /** The greatest request that was sent beyond the narrow window. */
-    private long sentThrough;
-    private long strandedId;
-    private long strandedSinceNs = NEVER;
 
     WideWindow(final Members members)
     {
@@ -37,15 +32,9 @@ final class WideWindow
         narrowThrough = requestId;
     }
 
-    void onSent(final long lastRequestId)
-    {
-        sentThrough = Math.max(sentThrough, lastRequestId);
-    }
-
     void onSessionEnded()
     {
         narrowThrough = 0;
-        sentThrough = 0;
     }
 
     /** The id before which a frame that begins at {@code requestId} must end. At most that id if none may be sent. */
@@ -57,24 +46,5 @@ final class WideWindow
         }
         // The leader admits a frame only if it could remember each of its requests separately.
         return Math.min(oldest + members.wideWindow(), requestId + Math.max(1, members.maxInFlight() / 4));
-    }
-
-    /**
-     * Whether the oldest request has waited for a session timeout at a leader that may have forgotten its sequence,
-     * because a member was downgraded. Only the end of the session then ends the wait.
-     */
-    boolean isStranded(final long oldest, final long nowNs)
-    {
-        if (members.wideWindow() > 0 || sentThrough < oldest + members.maxInFlight())
-        {
-            strandedSinceNs = NEVER;
-            return false;
-        }
-        if (strandedSinceNs == NEVER || strandedId != oldest)
-        {
-            strandedSinceNs = nowNs;
-            strandedId = oldest;
-        }
-        return nowNs - strandedSinceNs >= members.sessionTimeoutNs();
     }
 }

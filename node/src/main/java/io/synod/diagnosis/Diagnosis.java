@@ -6,6 +6,7 @@ import java.util.List;
 
 import io.synod.annotation.Internal;
 import io.synod.protocol.MemberSet;
+import io.synod.transport.client.ClientVersions;
 import io.synod.transport.client.MemberStatus;
 
 /** Finds a cluster's problems for {@code synod doctor}, from two rounds of status requests. It does no I/O. */
@@ -189,6 +190,13 @@ public final class Diagnosis
             return;
         }
         final String who = "member " + answer.address().memberId() + " at " + answer.address().endpoint();
+        if (answer.isOutdated())
+        {
+            symptoms.add(new Symptom(who + " runs a release before " + ClientVersions.OLDEST_RELEASE,
+                "members and clients of this release cannot work with it",
+                "upgrade all members to " + ClientVersions.OLDEST_RELEASE + " first, with the tools of that release"));
+            return;
+        }
         if (MemberSet.contains(emptied, answer.address().memberId()) && lacksMajority())
         {
             symptoms.add(new Symptom(who + " has an empty data directory, and is waiting for admission",
@@ -226,8 +234,7 @@ public final class Diagnosis
             symptoms.add(new Symptom(found,
                 "other members hear it, so it is running; either UDP from this machine is blocked, or it rejects " +
                     "this client",
-                "compare its id and address in --members with its own options; a member before 0.1.0 cannot " +
-                    "respond through NAT or a firewall"));
+                "compare its id and address in --members with its own options"));
         }
         else if (probes.isStalled(answer))
         {

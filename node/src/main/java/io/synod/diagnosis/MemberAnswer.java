@@ -14,4 +14,10 @@ public interface MemberAnswer
 
     /** Returns whether a node is running at the member's address, even if it did not respond. */
     boolean isThere();
+
+    /** Returns whether the member has no status because its release is too old for this client. */
+    default boolean isOutdated()
+    {
+        return false;
+    }
 }

@@ -15,6 +15,7 @@ import io.synod.protocol.Role;
 import io.synod.transport.aeron.Credentials;
 import io.synod.transport.aeron.TransportConfig;
 import io.synod.transport.client.AlarmKind;
+import io.synod.transport.client.ClientVersions;
 import io.synod.transport.client.LogSize;
 import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MemberStatus;
@@ -216,6 +217,10 @@ public final class StatusFormat
         if (answer.status() != null)
         {
             return "answers";
+        }
+        if (answer.isOutdated())
+        {
+            return "runs a release before " + ClientVersions.OLDEST_RELEASE + ": upgrade it to that release first";
         }
         return answer.isThere() ?
             "reachable, but sends no status: it is waiting for other members, rejects this client (--cluster-name, " +

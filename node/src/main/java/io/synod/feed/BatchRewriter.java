@@ -72,23 +72,6 @@ final class BatchRewriter
             .body(batch, 0, length);
     }
 
-    /** Removes the subjects from an entry. */
-    void strip(final Object reader, final Entry entry)
-    {
-        if (owner != reader || builtFrom != entry.firstSequence())
-        {
-            begin(entry);
-            while (commands.next())
-            {
-                addCommand(0);
-            }
-            commands.clear();
-            owner = reader;
-            builtFrom = entry.firstSequence();
-        }
-        entry.body(batch, 0, length);
-    }
-
     /** Gives each command of a packed entry its own header. The result is the same for all subscriptions. */
     void unpack(final Entry entry)
     {

@@ -63,10 +63,6 @@ final class FeedCursor
             return readFiltered(decidedThrough, into);
         }
         final boolean isRead = log.read(decidedThrough, into);
-        if (isRead && !selection.readsSubjects() && BatchDescriptor.hasSubjects(into))
-        {
-            rewriter.strip(this, into);
-        }
         if (isRead && !selection.readsPacked() && BatchDescriptor.isPacked(into))
         {
             rewriter.unpack(into);

@@ -6,11 +6,10 @@ import io.synod.support.SubjectFilter;
 /**
  * What a member sends to one subscription.
  *
- * @param filter        null for all commands.
- * @param readsSubjects false for a client before 1.1.0, which gets the commands without their subjects.
- * @param readsPacked   false for a client of 1.1.0, which gets a header for each command of a packed batch.
+ * @param filter      null for all commands.
+ * @param readsPacked false for a client of 1.1.0, which gets a header for each command of a packed batch.
  */
-public record Selection(SubjectFilter filter, boolean readsSubjects, boolean readsPacked)
+public record Selection(SubjectFilter filter, boolean readsPacked)
 {
-    public static final Selection ALL = new Selection(null, true, true);
+    public static final Selection ALL = new Selection(null, true);
 }

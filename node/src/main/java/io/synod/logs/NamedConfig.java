@@ -19,7 +19,6 @@ import io.synod.quorum.Quorum;
 import io.synod.replica.ReplicaConfig;
 import io.synod.retention.RetentionConfig;
 import io.synod.role.Limits;
-import io.synod.server.ReaderLevel;
 import io.synod.spi.PartitionMarks;
 import io.synod.support.RetentionSize;
 import io.synod.transport.aeron.MemberAddress;
@@ -88,16 +87,10 @@ public final class NamedConfig
         final LiveOptions capped = node.withMaxBytes(options.retentionMaxBytes().orElse(RetentionConfig.ALL))
             .withDeletedThrough(
             options.machine().isEmpty() ? new PartitionMarks(plan.name(), options).deletedThrough(plan.id()) : 0);
-        return capped.withReadersFrom(readersOf(plan)).withRetention(new RetentionConfig(
+        return capped.withRetention(new RetentionConfig(
             isPlaceholder ? RetentionConfig.ALL : bytes,
             options.retentionAge().map(Duration::toNanos).orElse(RetentionConfig.ALL),
             options.snapshotInterval().orElse(RetentionConfig.all().snapshotInterval())));
-    }
-
-    private static ReaderLevel readersOf(final LogPlan plan)
-    {
-        return new PartitionMarks(plan.name(), plan.options()).hasNewFormats() ?
-            ReaderLevel.UNDECLARED : ReaderLevel.ANY;
     }
 
     /**

@@ -82,18 +82,6 @@ final class ClientCallbacks implements MemberServices
     }
 
     @Override
-    public void onOldReader(final String line)
-    {
-        links.audit.refusals.write(line, member.config.environment().nanoTime());
-    }
-
-    @Override
-    public String logName()
-    {
-        return member.wiring.scope().toString();
-    }
-
-    @Override
     public boolean mayReadLog()
     {
         return links.mayReadLog();
@@ -162,12 +150,6 @@ final class ClientCallbacks implements MemberServices
     public void activateVersions()
     {
         parts.machine().activateVersions();
-    }
-
-    @Override
-    public void onAnswerTooLong()
-    {
-        parts.machine().onAnswerTooLong();
     }
 
     @Override

@@ -105,7 +105,6 @@ final class ReplicaState
             service, this::ownerOf, limit));
         final LiveOptions options = member.options();
         service.limits(options.clients());
-        service.requireReaders(options.readers());
         retention = snapshots.newRetentionManager(
             options.retention(), replica, probe.truncations(journal),
             mailbox == null ? null : mailbox.snapshots(), identity, peers);
@@ -213,7 +212,6 @@ final class ReplicaState
             retention.deleteThrough(options.deletedThrough());
             retention.retain(options.retention(), options.maxBytes());
             service.limits(options.clients());
-            service.requireReaders(options.readers());
         }
         retention.release(member.snapshots.released.get());
         readWallClock();

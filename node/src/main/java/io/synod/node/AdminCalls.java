@@ -131,7 +131,8 @@ final class AdminCalls implements AutoCloseable
 
     private static Answer answerOf(final MemberAddress address, final MemberStatus status, final Members members)
     {
-        final Reach unanswered = members.isUp(address.memberId()) ? Reach.SILENT : Reach.NOBODY;
+        final Reach unanswered = members.isOutdated(address.memberId()) ? Reach.OUTDATED :
+            members.isUp(address.memberId()) ? Reach.SILENT : Reach.NOBODY;
         return new Answer(address, status == null ? unanswered : Reach.ANSWERED, status);
     }
 
@@ -250,6 +251,7 @@ final class AdminCalls implements AutoCloseable
         MemberAddresses.parse(newest.members).forEach(address -> addNew(found, address));
         // Keep silent nodes too, because they may be waiting to be admitted.
         addNew(found, answers, Reach.SILENT);
+        addNew(found, answers, Reach.OUTDATED);
         return MemberAddresses.of(found);
     }
 

@@ -57,7 +57,10 @@ public final class ClusterAdmin implements AutoCloseable
         SILENT,
 
         /** The member responded. */
-        ANSWERED
+        ANSWERED,
+
+        /** The member runs a release before 1.1.0, whose responses this client cannot use. */
+        OUTDATED
     }
 
     /**
@@ -73,6 +76,12 @@ public final class ClusterAdmin implements AutoCloseable
         public boolean isThere()
         {
             return reach != Reach.NOBODY;
+        }
+
+        @Override
+        public boolean isOutdated()
+        {
+            return reach == Reach.OUTDATED;
         }
     }
 
@@ -237,12 +246,7 @@ public final class ClusterAdmin implements AutoCloseable
             final NamedPosition position = new NamedPosition(next.name(), next.nextSequence(),
                 Math.max(0, next.decidedSequence() + 1 - next.nextSequence()),
                 Duration.ofNanos(next.timeNs() - next.savedNs()));
-            if (all.put(next.name(), position) != null)
-            {
-                throw new SynodException(Reason.UNSUPPORTED,
-                    "the leader runs a release before 0.1.0, which cannot list these " +
-                    "subscriptions: it returned '" + next.name() + "' twice. Upgrade the leader");
-            }
+            all.put(next.name(), position);
             next = positionAfter(next.name(), timeoutNs - (System.nanoTime() - startNs));
         }
         return next == null ? Optional.empty() : Optional.of(new ArrayList<>(all.values()));
@@ -258,10 +262,10 @@ public final class ClusterAdmin implements AutoCloseable
     private Positioned askForPosition(final Sender request, final long timeoutNs) throws InterruptedException
     {
         // Accept only the final results below, and retry on any other; for example, a full journal may have space
-        // later. OLDER_MEMBER is final, because a cluster with a member of an older release has no saved positions.
+        // later.
         return calls.askLeader(request, Positioned.class,
-            reply -> reply.result() == 0 || reply.result() == Proposal.OLDER_MEMBER ||
-                reply.result() == Proposal.NOT_OWNER || reply.result() == Proposal.NO_CHANGE, timeoutNs);
+            reply -> reply.result() == 0 || reply.result() == Proposal.NOT_OWNER ||
+                reply.result() == Proposal.NO_CHANGE, timeoutNs);
     }
 
     /**
@@ -296,7 +300,7 @@ public final class ClusterAdmin implements AutoCloseable
 
     /**
      * Gives a named subscription to another client, and keeps its position. Use this when an application gets
-     * credentials with a new name. Needs the right {@code administer}, and a leader of release 0.1.0 or later.
+     * credentials with a new name. Needs the right {@code administer}.
      *
      * @param name    the subscription's name.
      * @param client  the name in the new owner's credentials, or {@code (cluster)} for the cluster's key file.

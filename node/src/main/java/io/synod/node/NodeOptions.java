@@ -22,7 +22,6 @@ import io.synod.options.OptionValues;
 import io.synod.protocol.ConfigException;
 import io.synod.retention.RetentionConfig;
 import io.synod.role.Timing;
-import io.synod.server.ReaderLevel;
 import io.synod.transport.aeron.DriverMode;
 import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.aeron.TransportConfig;
@@ -215,11 +214,6 @@ final class NodeOptions
     static final Option<Map<String, Long>> BYTE_RATES = member(Option.of("clients.bytesPerSecond", ClientRates.TYPE,
         "Bytes per second for each client name, as in `10m,billing=64k`.")
         .byDefault("unlimited", values -> Map.of()).reloadable());
-    static final Option<ReaderLevel> MIN_READER = member(Option.of("clients.minReaderRelease",
-        new OptionType<>("release", ReaderLevel::parse, ReaderLevel::release),
-        "Members refuse subscriptions and backups to clients older than this release: `0.0.1`, `0.2.0` or `1.0.0`. " +
-        "Set it on all members.")
-        .byDefault(ReaderLevel.ANY).reloadable());
 
     static final Option<Long> RETENTION_BYTES = member(Option.of("retention.bytes", LONG_SIZE,
         "Keeps at least this much of the newest log.")

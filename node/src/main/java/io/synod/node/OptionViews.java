@@ -55,7 +55,7 @@ final class OptionViews
                 values.get(NodeOptions.SUBSCRIPTION_BYTES)),
             values.get(NodeOptions.RETENTION_MAX_BYTES),
             new ClientLimits(values.get(NodeOptions.COMMAND_RATES), values.get(NodeOptions.BYTE_RATES)),
-            values.get(NodeOptions.LOG_LEVEL)).withReadersFrom(values.get(NodeOptions.MIN_READER));
+            values.get(NodeOptions.LOG_LEVEL));
     }
 
     static ClientConfig client(final OptionValues values)

@@ -64,13 +64,13 @@ final class PendingChange
     /** Sets {@link #result} from the leader's reply. Returns false if the leader has to be asked again. */
     private boolean settle(final Changed reply) throws InterruptedException
     {
-        if (order.change() == MemberChange.TRANSFER ? awaitTransfer(reply) : reply.result() > 0 && reply.isDecided())
+        if (order.change() == MemberChange.TRANSFER ? awaitTransfer(reply) : reply.result() > 0)
         {
             result = MemberChangeResult.DONE;
             return true;
         }
-        // Record whether the change may still take effect: leaders of earlier releases reply before it is decided, and
-        // a deposed leader does not know the outcome.
+        // Record whether the change may still take effect: a transfer may complete late, and a deposed leader does
+        // not know the outcome.
         result = reply.result() > 0 ? MemberChangeResult.BUSY : MemberChangeResult.of(reply.result());
         mayBeDone |= reply.result() > 0 || result == MemberChangeResult.NO_LEADER;
         if (result == MemberChangeResult.LEADER_LEAVES)

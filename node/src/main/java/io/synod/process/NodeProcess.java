@@ -153,7 +153,7 @@ public final class NodeProcess implements AutoCloseable
         observer.onTick(() ->
             streams.clients.allowMembers(manager == null ? 0 : MemberSet.size(member.metrics().get(Metric.MEMBERS))));
         observer.onTick(() -> member.metrics().alarms()
-            .set(AlarmKind.OLD_READER, streams.clients.oldReaders.recentRefusal(System.nanoTime())));
+            .set(AlarmKind.OLD_CLIENT, streams.clients.outdated.recentRefusal(System.nanoTime())));
         observer.onTick(
             new ClockReport(clock, SystemNanoClock.INSTANCE, member.metrics(), text -> log.write(Level.WARNING, text)));
         if (driver.keyFile() != null)

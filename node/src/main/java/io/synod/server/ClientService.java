@@ -18,6 +18,7 @@ import io.synod.session.ProducerClaim;
 import io.synod.support.SubjectFilter;
 import io.synod.transport.client.Alarm;
 import io.synod.transport.client.AlarmKind;
+import io.synod.transport.client.ClientVersions;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.MemberState;
 import io.synod.transport.client.MemberStatus;
@@ -44,7 +45,7 @@ public final class ClientService implements RunInbox, DeniedAppends
     private final PositionReplies positions;
     private final StartLookups starts;
     private final ClientThrottle throttle;
-    private final ReaderCheck readers;
+    private final OutdatedClients outdated;
     private final ClientAppends appends;
     private final MachineAnswers machineAnswers;
     private final boolean isNamedLog;
@@ -69,9 +70,9 @@ public final class ClientService implements RunInbox, DeniedAppends
         positions = new PositionReplies(replica, services);
         starts = new StartLookups(replica, connections, positions, feeds);
         throttle = clients.throttle;
-        readers = new ReaderCheck(connections, services, links);
+        outdated = clients.outdated;
         appends = new ClientAppends(replica, config.maxInFlight(), links, connections, services, watch, replies);
-        machineAnswers = new MachineAnswers(replica, connections, services);
+        machineAnswers = new MachineAnswers(replica, connections);
         isNamedLog = links.isNamedLog();
         if (isNamedLog)
         {
@@ -111,12 +112,6 @@ public final class ClientService implements RunInbox, DeniedAppends
         {
             throttle.use(limits);
         }
-    }
-
-    /** Refuses subscriptions and backups to the clients below a level, including those that are reading. */
-    public void requireReaders(final ReaderLevel level)
-    {
-        readers.require(level);
     }
 
     /** The number of clients that were throttled in the last second. */
@@ -170,6 +165,10 @@ public final class ClientService implements RunInbox, DeniedAppends
         final String responseChannel,
         final int version)
     {
+        if (version < ClientVersions.OLDEST)
+        {
+            outdated.onRefused(responseChannel, services, nowNs);
+        }
         connections.connect(
             connectionId, repliesStreamId, commandsStreamId, responseChannel, version, config.maxConnections());
     }
@@ -394,7 +393,6 @@ public final class ClientService implements RunInbox, DeniedAppends
         {
             final MemberStatus status = new MemberStatus();
             services.fill(status);
-            status.undeclaredReaders = readers.undeclaredOnNode();
             if (!services.mayReadLog())
             {
                 status.alarms = status.alarms.stream().map(ClientService::withoutStoredData).toList();
@@ -456,12 +454,10 @@ public final class ClientService implements RunInbox, DeniedAppends
     public void onSubscribeFiltered(
         final long connectionId, final long subscriptionId, final long fromSequence, final SubjectFilter filter)
     {
-        if (readers.admits(connectionId, nowNs))
+        if (connections.served(connectionId) != null)
         {
-            final boolean readsSubjects = connections.find(connectionId).version >= MemberState.SUBJECTS_SINCE_VERSION;
             final boolean readsPacked = connections.find(connectionId).version >= MemberState.OUTCOMES_SINCE_VERSION;
-            feeds.subscribe(
-                connectionId, subscriptionId, fromSequence, new Selection(filter, readsSubjects, readsPacked));
+            feeds.subscribe(connectionId, subscriptionId, fromSequence, new Selection(filter, readsPacked));
         }
     }
 
@@ -487,7 +483,7 @@ public final class ClientService implements RunInbox, DeniedAppends
     public void onAskBackup(
         final long connectionId, final long backupId, final long leastSlot, final long bytesPerSecond)
     {
-        if (readers.admits(connectionId, nowNs))
+        if (connections.served(connectionId) != null)
         {
             feeds.backUp(connectionId, backupId, leastSlot, bytesPerSecond);
         }

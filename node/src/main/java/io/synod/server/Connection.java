@@ -2,8 +2,6 @@
 package io.synod.server;
 
 import java.util.function.LongPredicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
@@ -16,8 +14,6 @@ import io.synod.transport.client.VersionDetails;
 /** The state of one client connection, with the responses that are due to it. */
 final class Connection
 {
-    private static final Pattern ENDPOINT = Pattern.compile("endpoint=([-\\w.:%\\[\\]]{1,100})");
-
     final long connectionId;
     /** Identifies the client process, whose connections share a response channel and stream. */
     final String client;
@@ -27,10 +23,6 @@ final class Connection
     final int refusal;
     /** The client's schema version. */
     final int version;
-    /** Whether the client has asked for a subscription or a backup, and was admitted. */
-    boolean isReader;
-    /** Whether it is counted in {@link OldReaders#undeclared}. */
-    boolean isUndeclaredReader;
     long heardNs;
     /** When the channel to the client was opened. */
     long openedNs;
@@ -73,13 +65,6 @@ final class Connection
         this.answers = answers;
         results = new WaitingAnswers(answers);
         this.refusal = refusal;
-    }
-
-    /** The address that the client has given for responses, if it has one. */
-    String endpoint()
-    {
-        final Matcher endpoint = ENDPOINT.matcher(client);
-        return endpoint.find() ? endpoint.group(1) : "this machine";
     }
 
     /** Sends the member's status, preceded by the parts that need separate messages. */

@@ -4,12 +4,11 @@ package io.synod.server;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
+import io.synod.transport.client.ClientVersions;
 import io.synod.transport.client.Refusals;
 import io.synod.transport.client.ReplyOutbox;
 
@@ -94,7 +93,7 @@ final class ConnectionTable
         return refusedClients;
     }
 
-    /** Accepts a connection, or reports that the connection limit is reached. */
+    /** Accepts a connection, or reports that the client is outdated or the connection limit is reached. */
     void connect(
         final long connectionId,
         final int repliesStreamId,
@@ -106,10 +105,11 @@ final class ConnectionTable
         final String client = repliesStreamId + " " + responseChannel;
         final Connection previous = connecting(connectionId, client);
         final boolean isServed = previous != null && previous.refusal == Refusals.NONE;
-        final boolean hasCapacity = isServed || ensureCapacity(client, maxConnections);
+        final boolean isOutdated = version < ClientVersions.OLDEST;
+        final boolean isAccepted = isServed || !isOutdated && ensureCapacity(client, maxConnections);
         // Look it up again: freeing capacity drops connections that were refused.
         final Connection known = heard(connectionId);
-        if (known != null && (isServed || !hasCapacity))
+        if (known != null && (isServed || !isAccepted))
         {
             known.isStateDue = true;
             wake(known);
@@ -119,8 +119,8 @@ final class ConnectionTable
         {
             forget(known);
         }
-        refusedClients += hasCapacity ? 0 : 1;
-        if (!hasCapacity && (byId.size() >= served + NodeClients.MAX_REFUSALS || !clients.countRefusal(nowNs)))
+        refusedClients += isAccepted || isOutdated ? 0 : 1;
+        if (!isAccepted && (byId.size() >= served + NodeClients.MAX_REFUSALS || !clients.countRefusal(nowNs)))
         {
             return;
         }
@@ -130,7 +130,9 @@ final class ConnectionTable
         {
             return;
         }
-        final int refusal = hasCapacity ? Refusals.NONE : Refusals.CONNECTION_LIMIT;
+        // An outdated client drops a state with a code that it does not know, and CONNECTION_LIMIT would mislead.
+        final int refusal =
+            isAccepted ? Refusals.NONE : isOutdated ? Refusals.NOT_CONNECTED : Refusals.CONNECTION_LIMIT;
         add(new Connection(connectionId, client, outbox, refusal, version));
     }
 
@@ -315,11 +317,6 @@ final class ConnectionTable
         }
     }
 
-    void forgetIf(final Predicate<Connection> condition)
-    {
-        Stream.of(byId.values().toArray(new Connection[0])).filter(condition).forEach(this::forget);
-    }
-
     void forget(final Connection connection)
     {
         byId.remove(connection.connectionId);
@@ -329,7 +326,6 @@ final class ConnectionTable
             served--;
             clients.remove(connection.client);
         }
-        clients.oldReaders.addUndeclared(connection.isUndeclaredReader ? -1 : 0);
         if (connection.isBusy)
         {
             busy.remove(connection);

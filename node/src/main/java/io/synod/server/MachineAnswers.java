@@ -9,20 +9,18 @@ import io.synod.replica.Replica;
 import io.synod.transport.client.AnswerLimits;
 import io.synod.transport.client.AnswerPart;
 
-/** Sends the state machine's replies and query answers to clients, in a form that each client's release can read. */
+/** Sends the state machine's replies and query answers to clients. */
 public final class MachineAnswers
 {
     private static final DirectBuffer EMPTY = new UnsafeBuffer(new byte[0]);
 
     private final Replica replica;
     private final ConnectionTable connections;
-    private final MemberServices services;
 
-    MachineAnswers(final Replica replica, final ConnectionTable connections, final MemberServices services)
+    MachineAnswers(final Replica replica, final ConnectionTable connections)
     {
         this.replica = replica;
         this.connections = connections;
-        this.services = services;
     }
 
     /**
@@ -63,8 +61,7 @@ public final class MachineAnswers
         final int length)
     {
         final Connection connection = connections.find(connectionId);
-        if (!answer(connection, nonce, AnswerPart.QUERY, result, buffer, offset, length) &&
-            !needsSubstituteCodes(connection))
+        if (!answer(connection, nonce, AnswerPart.QUERY, result, buffer, offset, length))
         {
             // Tell the client to ask again. This code is queued after the answers that have filled the queue.
             answer(connection, nonce, AnswerPart.QUERY, AnswerLimits.AGAIN, buffer, offset, 0);
@@ -75,16 +72,13 @@ public final class MachineAnswers
     public void onQueryRunning(final long connectionId, final long nonce)
     {
         final Connection connection = connections.find(connectionId);
-        if (connection != null && connection.version >= AnswerLimits.SKIPS_SINCE_VERSION)
+        if (connection != null)
         {
             connection.answers.sendMachineAnswer(nonce, AnswerLimits.RUNNING, EMPTY, 0, 0);
         }
     }
 
-    /**
-     * Sends or queues an answer of the state machine. Returns false if the client's queue is full. A client of an
-     * earlier release that cannot receive the answer gets an error code instead.
-     */
+    /** Sends or queues an answer of the state machine. Returns false if the client's queue is full. */
     private boolean answer(
         final Connection connection,
         final long source,
@@ -94,33 +88,6 @@ public final class MachineAnswers
         final int offset,
         final int length)
     {
-        if (connection == null)
-        {
-            return true;
-        }
-        if (result == AnswerLimits.SKIPPED && connection.version < AnswerLimits.SKIPS_SINCE_VERSION)
-        {
-            return answer(connection, source, requestId, WaitingAnswers.LOST, buffer, offset, 0);
-        }
-        final boolean isTooLong = length > AnswerLimits.MAX_PART_LENGTH;
-        final boolean isLost = requestId != AnswerPart.QUERY && result == WaitingAnswers.LOST;
-        if (!needsSubstituteCodes(connection) || !isTooLong && !isLost)
-        {
-            return connections.answer(connection, source, requestId, result, buffer, offset, length);
-        }
-        if (isTooLong)
-        {
-            services.onAnswerTooLong();
-        }
-        final long code = requestId == AnswerPart.QUERY ? AnswerLimits.FAILED : AnswerLimits.NO_MACHINE;
-        // Send nothing to a client of protocol version 0: it cannot decode the code, and waits for no answers.
-        return connection.version == 0 ||
-            connections.answer(connection, source, AnswerPart.QUERY, code, buffer, offset, 0);
-    }
-
-    /** Whether a client has no messages for long or lost results, so that other error codes must stand for them. */
-    private static boolean needsSubstituteCodes(final Connection connection)
-    {
-        return connection.version < AnswerLimits.PARTS_SINCE_VERSION;
+        return connection == null || connections.answer(connection, source, requestId, result, buffer, offset, length);
     }
 }

@@ -62,18 +62,6 @@ public interface MemberServices
         // There is no audit log.
     }
 
-    /** Receives a line for the audit log about a reader that is served, but has not declared what it can read. */
-    default void onOldReader(final String line)
-    {
-        // There is no audit log.
-    }
-
-    /** Describes the log, for the audit log. */
-    default String logName()
-    {
-        return "the log";
-    }
-
     /** The current membership; null if unchanged since the cluster formed. Each change creates a new object. */
     default ClusterMembers members()
     {
@@ -108,12 +96,6 @@ public interface MemberServices
     default void onAnswersAsked(final long connectionId, final long sessionId, final long fromRequest)
     {
         // Without a state machine there are no answers.
-    }
-
-    /** Called when an answer was too long for a client of an earlier release, which got an error code instead. */
-    default void onAnswerTooLong()
-    {
-        // Not logged by default.
     }
 
     /**

@@ -23,7 +23,7 @@ public final class NodeClients
      */
     private static final int MAX_CONNECTIONS = 1 << 16;
 
-    public final OldReaders oldReaders = new OldReaders();
+    public final OutdatedClients outdated = new OutdatedClients();
     final ClientThrottle throttle = new ClientThrottle();
     /** For each client process that is served, the number of its connections. */
     private final Object2ObjectHashMap<String, MutableInteger> clients = new Object2ObjectHashMap<>();

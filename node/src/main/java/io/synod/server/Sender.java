@@ -71,8 +71,8 @@ public final class Sender
 
     /**
      * Identifies the credentials as the owner of sessions and connections; never 0 or negative. The lower half is a
-     * hash of the name, which is all that release 0.0.3 records and compares. The upper half is a hash of the name and
-     * the grants.
+     * hash of the name, which is all that some stored sessions have. The upper half is a hash of the name and the
+     * grants.
      */
     public long owner()
     {
@@ -87,7 +87,7 @@ public final class Sender
 
     /**
      * The caller, as the catalog sees it. Its {@code prefix} is normally the prefix of the log names that the client
-     * may use. For grants that release 0.1.0 cannot express, it is the text of all grants.
+     * may use. For grants that no single prefix can express, it is the text of all grants.
      */
     Caller catalogCaller()
     {
@@ -117,8 +117,8 @@ public final class Sender
 
     /**
      * Whether the client may write to a log through another log's state machine. That needs {@code read} as well as
-     * {@code append}, because the client confirms the write with a query. For credentials in the format of release
-     * 0.1.0, {@code append} is enough, since they have the same rights on all their logs.
+     * {@code append}, because the client confirms the write with a query. For credentials with a single prefix
+     * instead of grants, {@code append} is enough, since they have the same rights on all their logs.
      */
     private boolean mayWriteTo(final String log)
     {

@@ -505,20 +505,4 @@ final class ClientCoreTest
 
         assertEquals(List.of(), sent("wide"));
     }
-
-    @Test
-    void closesASessionWhoseRequestsADowngradedLeaderCannotAcknowledge()
-    {
-        open(NONCE, 7);
-        leadsWide(0, 8);
-        offer(8);
-        pass(1);
-
-        leadsWide(1, 0);
-        pass(1);
-        pass(SESSION_TIMEOUT_NS - 1);
-        assertEquals(List.of(), sent("close"));
-        pass(1);
-        assertEquals(List.of("1: close 7"), sent("close"));
-    }
 }

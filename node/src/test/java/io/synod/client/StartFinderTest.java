@@ -7,12 +7,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import io.synod.transport.client.MemberState;
-import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.StartFound;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A client that looks up a start. The test supplies the answers of two members, of which member 0 leads. */
@@ -32,40 +30,19 @@ final class StartFinderTest
         core.onMemberState(1, new MemberState().leader(256, false).limits(1, 64, 4).log(1, 0, false));
     }
 
-    private void sendStatuses(final int memberId, final int count)
-    {
-        for (int i = 0; i < count; i++)
-        {
-            core.admin().onStatus(memberId, NONCE, new MemberStatus());
-        }
-    }
-
     @Test
     void asksTheLeaderForTheEndAndWaitsWhileItIsLooking()
     {
         finder.findEnd(AdminRequests.LEADER, "billing");
         core.work();
-        assertEquals(List.of("0: askStart -1 billing", "0: status"), said.take());
+        assertEquals(List.of("0: askStart -1 billing"), said.take());
 
         core.admin().onStartFound(0, NONCE, StartFound.PENDING);
-        sendStatuses(0, 10);
         assertFalse(finder.isDone());
 
         core.admin().onStartFound(0, NONCE, new StartFound(9, 4));
         assertTrue(finder.isDone());
         assertEquals(new StartFound(9, 4), finder.result());
-    }
-
-    @Test
-    void aLeaderThatAnswersOnlyForItsStatusIsTooOld()
-    {
-        finder.findEnd(AdminRequests.LEADER, "");
-        sendStatuses(0, 2);
-        assertFalse(finder.isDone(), "an answer may have been dropped");
-
-        sendStatuses(0, 1);
-        assertTrue(finder.isDone());
-        assertNull(finder.result());
     }
 
     @Test
@@ -80,19 +57,6 @@ final class StartFinderTest
             assertTrue(finder.isDone());
             assertEquals(70, finder.result().sequence());
         }
-    }
-
-    @Test
-    void oneUpgradedMemberIsEnoughForATime()
-    {
-        finder.findTime(AdminRequests.ALL, 5);
-        core.admin().onStartFound(1, NONCE, StartFound.PENDING);
-        sendStatuses(0, 3);
-        assertFalse(finder.isDone());
-
-        core.admin().onStartFound(1, NONCE, new StartFound(70, 0));
-        assertTrue(finder.isDone());
-        assertEquals(70, finder.result().sequence());
     }
 
     @Test

@@ -66,7 +66,7 @@ class SelectionTest
     @Test
     void onlyMatchesAndProgressAreSent()
     {
-        subscribe(new Selection(SubjectFilter.of("wanted"), true, true));
+        subscribe(new Selection(SubjectFilter.of("wanted"), true));
         feeds.work(5, 0);
         assertEquals(List.of("1+200 in 80 wanted"), sent, "progress alone waits for 10 ms");
         feeds.work(5, 10_000_000);
@@ -76,17 +76,9 @@ class SelectionTest
     @Test
     void aTurnScansOnlyAPartOfALongLog()
     {
-        subscribe(new Selection(SubjectFilter.of("none"), true, true));
+        subscribe(new Selection(SubjectFilter.of("none"), true));
         feeds.work(1_000_000, 0);
         assertTrue(feeds.work(1_000_000, 0) > 0, "the thread must not sleep");
         assertTrue(reads < 200, reads + " entries were read");
-    }
-
-    @Test
-    void anOldClientGetsTheCommandsWithoutTheirSubjects()
-    {
-        subscribe(new Selection(null, false, true));
-        feeds.work(2, 0);
-        assertEquals(List.of("1+100 in 3200", "101+100 in 3200"), sent);
     }
 }

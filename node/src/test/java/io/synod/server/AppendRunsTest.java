@@ -19,6 +19,7 @@ import io.synod.replica.ReplicaConfig;
 import io.synod.role.Limits;
 import io.synod.testkit.DirectCluster;
 import io.synod.transport.client.ClientIdentity;
+import io.synod.transport.client.ClientVersions;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.RequestAdapter;
 import io.synod.transport.client.RequestEncoder;
@@ -91,8 +92,8 @@ final class AppendRunsTest
             final long[] sessions = {replica.openSession(), replica.openSession()};
             final long[] nextIds = {1, 1};
             cluster.run(SECOND_NS / 10);
-            service.onConnect(1, 1, 2, "somewhere", 2);
-            service.onConnect(2, 3, 4, "elsewhere", 2);
+            service.onConnect(1, 1, 2, "somewhere", ClientVersions.CURRENT);
+            service.onConnect(2, 3, 4, "elsewhere", ClientVersions.CURRENT);
             for (int round = 0; round < 200; round++)
             {
                 final int client = random.nextInt(2);

@@ -14,6 +14,7 @@ import io.synod.quorum.Membership;
 import io.synod.replica.Replica;
 import io.synod.replica.ReplicaConfig;
 import io.synod.testkit.DirectCluster;
+import io.synod.transport.client.ClientVersions;
 import io.synod.transport.client.MemberStatus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -55,7 +56,7 @@ final class ClientLimitsTest
 
         private void open()
         {
-            service.onConnect(connectionId, 1, 2, "at " + connectionId, 2);
+            service.onConnect(connectionId, 1, 2, "at " + connectionId, ClientVersions.CURRENT);
             service.onOpenSession(connectionId, connectionId);
             pass(SECOND_NS);
             session = Long.parseLong(told.last("opened " + connectionId).split(" ")[2]);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.server;
 
-import java.util.ArrayList;
 import java.util.List;
 
 import org.agrona.concurrent.UnsafeBuffer;
@@ -14,6 +13,7 @@ import io.synod.replica.Replica;
 import io.synod.replica.ReplicaConfig;
 import io.synod.testkit.DirectCluster;
 import io.synod.transport.client.AnswerLimits;
+import io.synod.transport.client.ClientVersions;
 import io.synod.transport.client.MemberStatus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -39,7 +39,6 @@ final class ClientServiceTest
     private final Told toldOthers = new Told();
     private final Wires wires = new Wires(client -> client == CLIENT ? told : toldOthers);
     /** Long answers that a client could not take. */
-    private int refused;
     private ClientService service;
 
     /** What the service says to the member. */
@@ -56,12 +55,6 @@ final class ClientServiceTest
         {
             return OWNER;
         }
-
-        @Override
-        public void onAnswerTooLong()
-        {
-            refused++;
-        }
     }
 
     @BeforeEach
@@ -70,7 +63,7 @@ final class ClientServiceTest
         service = new ClientService(
             replica, new DeskConfig(1, TIMEOUT_NS, 8, 1024, MAX_IN_FLIGHT), wires, wires, new Member());
         cluster.run(SECOND_NS);
-        service.onConnect(CLIENT, 1, 2, "somewhere", 2);
+        service.onConnect(CLIENT, 1, 2, "somewhere", ClientVersions.CURRENT);
     }
 
     private void pass(final long durationNs)
@@ -104,7 +97,7 @@ final class ClientServiceTest
     @Test
     void theLastRepliesOfAClosedSessionGoToNoOtherConnection()
     {
-        service.onConnect(CLIENT + 1, 3, 4, "elsewhere", 2);
+        service.onConnect(CLIENT + 1, 3, 4, "elsewhere", ClientVersions.CURRENT);
         final long session = openSession(1);
         append(session, 1);
         service.onCloseSession(CLIENT, session);
@@ -350,31 +343,20 @@ final class ClientServiceTest
             told.words.stream().filter(word -> word.startsWith("machine")).toList());
     }
 
-    /** A client of version 1 waits for each answer, so it is told that none will come; one of version 0 does not. */
     @Test
-    void clientsOfEarlierReleasesGetNoLongAnswers()
+    void longAnswersComeInPartsAndLostOnesAreReported()
     {
-        final List<List<String>> words = new ArrayList<>();
-        for (int version = 0; version <= 2; version++)
-        {
-            service.onDisconnect(CLIENT);
-            service.onConnect(CLIENT, 1, 2, "somewhere", version);
-            service.onKeepAlive(CLIENT, 1000, 0);
-            told.words.clear();
-            assertTrue(service.machineAnswers().onResult(1000, 1, 1, LONG_ANSWER, 0, 16 << 10));
-            assertTrue(service.machineAnswers().onResult(1000, 2, 2, LONG_ANSWER, 0, (16 << 10) + 1));
-            assertTrue(service.machineAnswers().onResult(1000, 3, 0, LONG_ANSWER, 0, 0),
-                "the replies up to the third are lost");
-            service.machineAnswers().onMachineAnswer(CLIENT, 99, 1, LONG_ANSWER, 0, (16 << 10) + 1);
-            service.work(cluster.nowNs());
-            words.add(told.words.stream().filter(word -> !word.startsWith("state")).toList());
-        }
+        service.onKeepAlive(CLIENT, 1000, 0);
+        told.words.clear();
+        assertTrue(service.machineAnswers().onResult(1000, 1, 1, LONG_ANSWER, 0, 16 << 10));
+        assertTrue(service.machineAnswers().onResult(1000, 2, 2, LONG_ANSWER, 0, (16 << 10) + 1));
+        assertTrue(service.machineAnswers().onResult(1000, 3, 0, LONG_ANSWER, 0, 0),
+            "the replies up to the third are lost");
+        service.machineAnswers().onMachineAnswer(CLIENT, 99, 1, LONG_ANSWER, 0, (16 << 10) + 1);
+        service.work(cluster.nowNs());
 
-        assertEquals(List.of("result 1"), words.get(0));
-        assertEquals(List.of("result 1", "machine 1000 -1", "machine 1000 -1", "machine 99 -2"), words.get(1));
         assertEquals(List.of("result 1", "part 2 at 0", "part 2 at 16384", "lost 3", "part 0 at 0", "part 0 at 16384"),
-            words.get(2));
-        assertEquals(4, refused);
+            told.words.stream().filter(word -> !word.startsWith("state")).toList());
     }
 
     @Test
@@ -382,7 +364,7 @@ final class ClientServiceTest
     {
         final long session = openSession(5);
         service.onKeepAlive(CLIENT, session, 0);
-        service.onConnect(CLIENT + 1, 1, 2, "elsewhere", 2);
+        service.onConnect(CLIENT + 1, 1, 2, "elsewhere", ClientVersions.CURRENT);
         service.onKeepAlive(CLIENT + 1, session, 0);
 
         assertTrue(result(session, 1, 8));
@@ -422,7 +404,7 @@ final class ClientServiceTest
     void aSessionThatWasJustOpenedIsNotSilent()
     {
         pass(2 * TIMEOUT_NS);
-        service.onConnect(CLIENT, 1, 2, "somewhere", 2);
+        service.onConnect(CLIENT, 1, 2, "somewhere", ClientVersions.CURRENT);
         final long session = openSession(5);
         pass(TIMEOUT_NS / 2);
 
@@ -466,15 +448,15 @@ final class ClientServiceTest
         pass(SECOND_NS);
         service.onDisconnect(CLIENT);
         wires.closed.clear();
-        service.onConnect(CLIENT, 1, 2, "somewhere", 2);
+        service.onConnect(CLIENT, 1, 2, "somewhere", ClientVersions.CURRENT);
         wires.areFailed = true;
         assertEquals(2, wires.opened);
 
         // when: the first time is too early
-        service.onConnect(CLIENT, 1, 2, "somewhere", 2);
+        service.onConnect(CLIENT, 1, 2, "somewhere", ClientVersions.CURRENT);
         assertEquals(2, wires.opened);
         pass(SECOND_NS);
-        service.onConnect(CLIENT, 1, 2, "somewhere", 2);
+        service.onConnect(CLIENT, 1, 2, "somewhere", ClientVersions.CURRENT);
 
         // then
         assertEquals(3, wires.opened);
@@ -529,17 +511,17 @@ final class ClientServiceTest
     {
         for (int i = 1; i < 8; i++)
         {
-            service.onConnect(CLIENT + i, 1, 2, "client " + i, 2);
+            service.onConnect(CLIENT + i, 1, 2, "client " + i, ClientVersions.CURRENT);
         }
         final int served = wires.opened;
         for (int i = 100; i < 140; i++)
         {
-            service.onConnect(CLIENT + i, 1, 2, "client " + i, 2);
+            service.onConnect(CLIENT + i, 1, 2, "client " + i, ClientVersions.CURRENT);
             pass(SECOND_NS / 20);
         }
         assertEquals(served + 16, wires.opened);
         pass(SECOND_NS);
-        service.onConnect(CLIENT + 140, 1, 2, "client 140", 2);
+        service.onConnect(CLIENT + 140, 1, 2, "client 140", ClientVersions.CURRENT);
         assertEquals(served + 17, wires.opened);
     }
 }

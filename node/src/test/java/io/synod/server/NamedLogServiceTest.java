@@ -11,6 +11,7 @@ import io.synod.desk.DeskConfig;
 import io.synod.quorum.Membership;
 import io.synod.replica.ReplicaConfig;
 import io.synod.testkit.DirectCluster;
+import io.synod.transport.client.ClientVersions;
 import io.synod.transport.client.MemberStatus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -69,7 +70,7 @@ final class NamedLogServiceTest
 
         private Log open()
         {
-            service.onConnect(1, 1, 2, "here", 3);
+            service.onConnect(1, 1, 2, "here", ClientVersions.CURRENT);
             service.onOpenSession(1, 1);
             pass(SECOND_NS);
             session = Long.parseLong(told.last("opened 1").split(" ")[2]);
@@ -140,16 +141,16 @@ final class NamedLogServiceTest
     void theLimitOfClientsCoversAllLogsUntilALogCloses()
     {
         final Log other = new Log(true);
-        log.service.onConnect(1, 1, 2, "first", 3);
-        log.service.onConnect(2, 1, 2, "second", 3);
+        log.service.onConnect(1, 1, 2, "first", ClientVersions.CURRENT);
+        log.service.onConnect(2, 1, 2, "second", ClientVersions.CURRENT);
 
-        other.service.onConnect(3, 1, 2, "second", 3);
+        other.service.onConnect(3, 1, 2, "second", ClientVersions.CURRENT);
         assertEquals(0, other.service.refusedClients());
-        other.service.onConnect(4, 1, 2, "third", 3);
+        other.service.onConnect(4, 1, 2, "third", ClientVersions.CURRENT);
         assertEquals(1, other.service.refusedClients());
 
         log.wires.onClose.run();
-        other.service.onConnect(4, 1, 2, "third", 3);
+        other.service.onConnect(4, 1, 2, "third", ClientVersions.CURRENT);
         assertEquals(1, other.service.refusedClients());
         assertEquals(0, log.service.connectionCount());
     }

@@ -14,6 +14,7 @@ import io.synod.quorum.Membership;
 import io.synod.replica.Replica;
 import io.synod.replica.ReplicaConfig;
 import io.synod.testkit.DirectCluster;
+import io.synod.transport.client.ClientVersions;
 import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.MemberStatus;
@@ -67,7 +68,7 @@ final class PendingProposalTest
         final Wires wires = new Wires(client -> told);
         service = new ClientService(
             cluster.replica(leader), new DeskConfig(1, 10 * SECOND_NS, 8, 1024, 4), wires, wires, new Status());
-        service.onConnect(CLIENT, 1, 2, "somewhere", 2);
+        service.onConnect(CLIENT, 1, 2, "somewhere", ClientVersions.CURRENT);
         pass();
     }
 

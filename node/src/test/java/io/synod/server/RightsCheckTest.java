@@ -58,7 +58,7 @@ final class RightsCheckTest
     }
 
     private static final String ALL = "append,read,administer";
-    private static final long BILLING_IN_RELEASE_3 = 0x40055703L;
+    private static final long BILLING_BY_NAME_ONLY = 0x40055703L;
 
     private final List<String> passed = new ArrayList<>();
     private final List<String> audit = new ArrayList<>();
@@ -383,12 +383,12 @@ final class RightsCheckTest
         assertEquals(List.of("onAskAnswers"), passed);
     }
 
-    /** Release 0.0.3 records 32 bits of a hash of the name. */
+    /** Some stored sessions have only 32 bits of a hash of the name. */
     @Test
-    void aSessionThatAnEarlierReleaseOpenedBelongsToItsName()
+    void aSessionWithoutAHashOfRightsBelongsToItsName()
     {
         party = Party.client("billing", EnumSet.of(Right.APPEND));
-        owner = BILLING_IN_RELEASE_3;
+        owner = BILLING_BY_NAME_ONLY;
         checked.onAskAnswers(1, 1, 1);
         party = Party.client("crow", EnumSet.of(Right.APPEND));
         checked.onAskAnswers(1, 1, 1);

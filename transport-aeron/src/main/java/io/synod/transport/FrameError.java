@@ -91,6 +91,9 @@ public enum FrameError
     /** The connection id is missing, or belongs to another client. */
     CONNECTION,
 
+    /** The frame has a version of the client schema that this release no longer speaks. */
+    OUTDATED_CLIENT_SCHEMA,
+
     /** A session id is invalid or missing. */
     SESSION,
 

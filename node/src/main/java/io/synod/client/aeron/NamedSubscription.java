@@ -220,11 +220,6 @@ public final class NamedSubscription extends WaitingSubscription
     private void explainRefusal()
     {
         checkName();
-        if (position.refusal() == Proposal.OLDER_MEMBER)
-        {
-            throw refused(Reason.UNSUPPORTED, "named subscription '" + name + "' cannot be saved: a member runs an " +
-                "older release without named subscriptions. Upgrade all members; 'synod status' lists them");
-        }
         if (position.refusal() == Proposal.SUBSCRIPTION_LIMIT)
         {
             throw refused(Reason.LIMIT_REACHED, "the log has reached its limit of " + SavedPositions.MAX_NAMES +

@@ -128,6 +128,10 @@ public final class RemoteSubscription extends CommandSource
             {
                 throw replaced();
             }
+            if (delivered == 0 && !core.isServed() && core.members().areOutdated())
+            {
+                throw new SynodException(Reason.UNSUPPORTED, WaitCause.OUTDATED_MEMBERS.text());
+            }
             return delivered;
         }
         finally

@@ -3,10 +3,12 @@ package io.synod.client.aeron;
 
 import java.util.StringJoiner;
 
+import io.synod.Appender;
 import io.synod.SynodException;
 import io.synod.client.Members;
 import io.synod.failure.Reason;
 import io.synod.protocol.MemberSet;
+import io.synod.transport.client.ClientVersions;
 
 /**
  * Why a connection makes no progress.
@@ -32,6 +34,11 @@ public record WaitCause(Reason reason, String text)
         "commands are waiting, but do not arrive. The members that have them may be down, overloaded or waiting for " +
         "their disks, or the network may be dropping long datagrams or be full of other traffic. Run 'synod doctor'");
 
+    /** The cause of the obstacle {@link Appender#UNSUPPORTED}. */
+    public static final WaitCause OUTDATED_MEMBERS = new WaitCause(Reason.UNSUPPORTED,
+        "the members run a release before " + ClientVersions.OLDEST_RELEASE + ", which this client cannot use. " +
+        "Upgrade them to " + ClientVersions.OLDEST_RELEASE + " first, one at a time; 'synod status' lists them");
+
     /** No member has responded, and the reason is not known yet. */
     public static final WaitCause CONNECTING = new WaitCause(Reason.UNREACHABLE,
         "no member has responded yet. Allow more time, or run 'synod doctor'");
@@ -54,9 +61,13 @@ public record WaitCause(Reason reason, String text)
             Reason.TIMED_OUT, stuck + ". No other member has taken over; 'synod doctor' shows where the call waits");
     }
 
-    /** The cause for a code of {@link io.synod.Appender}. */
-    static WaitCause of(final long obstacle)
+    /** The cause for a code of {@link Appender}. */
+    public static WaitCause of(final long obstacle)
     {
+        if (obstacle == Appender.UNSUPPORTED)
+        {
+            return OUTDATED_MEMBERS;
+        }
         final SynodException described = SynodException.of(obstacle);
         return new WaitCause(described.reason(), described.getMessage());
     }

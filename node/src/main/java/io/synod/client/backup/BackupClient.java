@@ -57,9 +57,7 @@ public final class BackupClient implements AutoCloseable
     }
 
     /**
-     * Asks a member to record that a complete backup was written. A member of release 0.1.0 or earlier has already
-     * recorded the provisional copy. Such a member misreads this request and starts another copy, which {@link #close}
-     * ends.
+     * Asks a member to record that a complete backup was written.
      *
      * @return false if the member has not responded.
      */
@@ -89,7 +87,7 @@ public final class BackupClient implements AutoCloseable
 
     /**
      * Asks a member to keep what a copy needs to end the log at any command from now on. The hold lasts while {@link
-     * #pollHold} is called, and until {@link #close}. Members before 0.3.0 would start a copy instead.
+     * #pollHold} is called, and until {@link #close}.
      */
     public BackupClient requestHold(final int to)
     {

@@ -78,7 +78,7 @@ public final class FutureProducer implements LogProducer
     private boolean isSettled(final RemoteClient client)
     {
         final long obstacle = core.hasOpened() ? 0 : client.obstacle();
-        limitReached = obstacle == Appender.SESSION_LIMIT || obstacle == Appender.CONNECTION_LIMIT ? obstacle : 0;
+        limitReached = RequestQueue.isFinal(obstacle) ? obstacle : 0;
         return core.hasOpened() || core.failure() != null || limitReached != 0;
     }
 

@@ -321,10 +321,10 @@ public final class RequestQueue implements AckHandler, AnswerHandler
     /** Sends the added requests. {@code obstacle} is why nothing can be sent: a code of {@link Appender}, or 0. */
     int send(final long obstacle)
     {
-        if (obstacle == Appender.SESSION_LIMIT || obstacle == Appender.CONNECTION_LIMIT)
+        if (isFinal(obstacle))
         {
-            refuseUnsent(new SynodException(
-                SynodException.of(obstacle).reason(), "this command was not sent: " + Appender.describe(obstacle)));
+            final WaitCause cause = WaitCause.of(obstacle);
+            refuseUnsent(new SynodException(cause.reason(), "this command was not sent: " + cause.text()));
         }
         int workCount = 0;
         if (next == null)
@@ -338,6 +338,13 @@ public final class RequestQueue implements AckHandler, AnswerHandler
             workCount++;
         }
         return workCount;
+    }
+
+    /** Whether an obstacle fails the waiting requests, because it may last until an operator removes it. */
+    static boolean isFinal(final long obstacle)
+    {
+        return obstacle == Appender.SESSION_LIMIT || obstacle == Appender.CONNECTION_LIMIT ||
+            obstacle == Appender.UNSUPPORTED;
     }
 
     /** Fails the queued commands if they would pass a command whose outcome has just become unknown. */
@@ -407,11 +414,6 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         if (code == Appender.REPLACED)
         {
             return SynodException.of(code);
-        }
-        if (code == ClientCore.UNSUPPORTED)
-        {
-            return new SynodException(Reason.UNSUPPORTED,
-                "the leader runs a release before 0.2.0, which has no atomic appends: upgrade the members");
         }
         if (code == ProducerCore.FAILED || code == ProducerCore.OUT_OF_ORDER || code == ProducerCore.NO_HISTORY)
         {

@@ -100,7 +100,7 @@ final class CatalogConnection implements CatalogLink
         if (without != MemberSet.EMPTY && !hasLogs)
         {
             log.route().fail(Reason.NAMED_LOGS_DISABLED, "named logs are not enabled: set namedLogs=true on every " +
-                "member, which needs release 0.1.0 or later, and restart " + StatusFormat.members(without));
+                "member, and restart " + StatusFormat.members(without));
         }
     }
 }

@@ -30,7 +30,7 @@ final class KindReaders
     /**
      * Wraps a handler in the reader of the log's machine kind. {@code kind} is null for a log without a state machine.
      * If the kind is not on the class path, and is not known to have a reader, the handler is returned unchanged. That
-     * logs one warning per kind, because members before 1.0.0 do not say whether a kind has one.
+     * logs one warning per kind, because a member that lacks the kind cannot say whether it has one.
      */
     static CommandHandler of(
         final String kind, final boolean needsReader, final OrderedLog log, final CommandHandler handler)

@@ -82,11 +82,6 @@ final class StartLookup implements AutoCloseable
     private StartFound awaitResult()
     {
         await(finder::isDone);
-        if (finder.result() == null)
-        {
-            throw failure(Reason.UNSUPPORTED, "the cluster runs a release before 0.1.0. Upgrade the members, or " +
-                "use Start.beginning() or subscribe from a sequence");
-        }
         return finder.result();
     }
 
@@ -103,6 +98,10 @@ final class StartLookup implements AutoCloseable
             if (client.obstacle() == Appender.CLOSED)
             {
                 throw failure(Reason.CLOSED, "the log was closed");
+            }
+            if (client.obstacle() == Appender.UNSUPPORTED)
+            {
+                throw failure(Reason.UNSUPPORTED, WaitCause.OUTDATED_MEMBERS.text());
             }
             if (System.nanoTime() - beganNs >= timeout.toNanos())
             {

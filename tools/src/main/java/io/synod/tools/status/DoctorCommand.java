@@ -103,11 +103,6 @@ public final class DoctorCommand extends ClientCommand
         final int exitCode = report(before, now, diagnosis, current, out);
         new VersionDiagnosis(now).notes().forEach(note -> out.println("note: " + note));
         RetainedCommands.note(now).ifPresent(note -> out.println("note: " + note));
-        now.stream().filter(answer -> answer.status() != null && answer.status().undeclaredReaders > 0)
-            .forEach(answer -> out.println("note: member " + answer.address().memberId() + " serves " +
-            answer.status().undeclaredReaders + " readers of release 0.3.0 or older, which its log names. Those " +
-            "before 0.3.0 can skip batches, transactions and compacted records: upgrade them, and then set " +
-            "clients.minReaderRelease=1.0.0"));
         if (diagnosis.cause().isEmpty() || now.stream().anyMatch(answer -> answer.status() != null))
         {
             StatusFormat.printKeyAdvice(current.transport(), now, out);

@@ -70,7 +70,6 @@ final class StatusJson
         json.writeNumberField("forces", status.forces);
         json.writeNumberField("backupAgeMs", status.backupAgeMs);
         json.writeNumberField("featureLevel", status.featureLevel);
-        json.writeNumberField("undeclaredReaders", status.undeclaredReaders);
         json.writeNumberField("faultySlots", status.faultySlots);
         json.writeBooleanField("isJournalFull", status.isJournalFull);
         json.writeBooleanField("hasHole", status.hasHole);

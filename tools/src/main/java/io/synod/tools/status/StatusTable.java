@@ -66,8 +66,8 @@ final class StatusTable
     {
         printHeader(out);
         answers.forEach(answer -> out.println(
-            silentRow(
-            answer, answer.isThere() ? "reachable, but sends no status" : StatusFormat.describeSilence(answer))));
+            silentRow(answer, answer.isThere() && !answer.isOutdated() ?
+            "reachable, but sends no status" : StatusFormat.describeSilence(answer))));
     }
 
     private static void printHeader(final PrintWriter out)

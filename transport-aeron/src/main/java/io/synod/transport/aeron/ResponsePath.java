@@ -21,7 +21,7 @@ import io.synod.transport.driver.RouteMessage;
  */
 final class ResponsePath
 {
-    /** How long to wait for the first route request's answer. It is short: members before 0.1.0 never answer. */
+    /** How long to wait for the first route request's answer, before the client names its own address. */
     static final long FIRST_ANSWER_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(200);
     static final long CONFIRMATION_WAIT_NS = TimeUnit.SECONDS.toNanos(1);
     /** How long to wait for a direct response, which takes two round trips. */
@@ -32,11 +32,6 @@ final class ResponsePath
      */
     static final long KEEP_ALIVE_NS = TimeUnit.MILLISECONDS.toNanos(500);
     static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(250);
-    /**
-     * The route is abandoned after this many unanswered route requests. If the member had stopped, the request stream
-     * would have disconnected by then. So the member must be running, but downgraded to a release without routes.
-     */
-    static final int MAX_UNANSWERED = 32;
 
     /**
      * The most that one call of {@link #advance} adds to the time waited for a direct response. A long pause between
@@ -77,7 +72,7 @@ final class ResponsePath
     /** The member's latest {@link RouteMessage#cookie}; 0 until the member has answered. */
     private long cookie;
     private int attempt;
-    private int unanswered;
+    private boolean isUnanswered;
     private long decideAtNs;
     private long requestAtNs;
     private long advancedNs;
@@ -162,7 +157,7 @@ final class ResponsePath
     private void onConnected(final long nowNs)
     {
         lookup = names.find(member.host());
-        unanswered = 0;
+        isUnanswered = false;
         isUndecided = !isLoopback && cookie == 0;
         decideAtNs = nowNs + FIRST_ANSWER_WAIT_NS;
         requestAtNs = nowNs;
@@ -189,7 +184,7 @@ final class ResponsePath
 
     private void take(final Answer taken, final long nowNs)
     {
-        unanswered = 0;
+        isUnanswered = false;
         isTranslated |= taken.isTranslated();
         if (taken.isConfirmation())
         {
@@ -208,12 +203,11 @@ final class ResponsePath
 
     private void request(final long nowNs)
     {
-        if (unanswered > 0)
+        if (isUnanswered)
         {
             attempt = attempt + 1 & Integer.MAX_VALUE;
         }
-        unanswered = Math.min(unanswered + 1, MAX_UNANSWERED);
-        isRouted &= unanswered < MAX_UNANSWERED;
+        isUnanswered = true;
         requestAtNs = nowNs + RETRY_NS;
         network.send(RouteMessage.request(token, cookie), address, attempt);
     }

@@ -65,12 +65,8 @@ public interface AdminReplyInbox
     {
     }
 
-    /**
-     * Called with the result of a membership change. {@code isDecided} is false for members of older releases, which
-     * respond before the change is decided and send nothing afterwards.
-     */
-    default void onMemberChanged(
-        final int memberId, final long nonce, final long result, final boolean isDecided)
+    /** Called with the slot in which a membership change was decided, or a code of {@code Proposal}. */
+    default void onMemberChanged(final int memberId, final long nonce, final long result)
     {
     }
 

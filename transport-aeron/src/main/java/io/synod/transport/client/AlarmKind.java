@@ -114,11 +114,11 @@ public enum AlarmKind
         "the logs may hold data that this release cannot read, so that member takes no part in the cluster",
         "upgrade that member, and start it with the same data directory"),
 
-    /** A client has asked to read a log whose formats it may not know. The alarm lasts for a minute. */
-    OLD_READER(
-        "refuses a reader that runs an old release",
-        "that client gets no commands and no backups, because it could skip data that it cannot decode",
-        "upgrade that client; it continues where it has stopped"),
+    /** A client runs a release that the member no longer serves. The alarm lasts for a minute. */
+    OLD_CLIENT(
+        "refuses a client that runs an unsupported release",
+        "that client can neither append nor read",
+        "upgrade that client to release " + ClientVersions.OLDEST_RELEASE + " or later; it continues where it stopped"),
 
     /** A service's migration has failed on a copy of the state. */
     MIGRATION_FAILS(

@@ -13,11 +13,6 @@ public final class AnswerLimits
     /** The longest result that is sent in one frame, and the longest part of a longer result. */
     public static final int MAX_PART_LENGTH = 16 << 10;
 
-    /** The first client schema version that supports results in parts. */
-    public static final int PARTS_SINCE_VERSION = 2;
-    /** The first client schema version that supports {@link #SKIPPED} and {@link #RUNNING}. */
-    public static final int SKIPS_SINCE_VERSION = 5;
-
     /** In a query: the state must include everything decided when the query arrives. Only a leader answers. */
     public static final long LATEST = -1;
 

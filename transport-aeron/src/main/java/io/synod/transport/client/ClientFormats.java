@@ -98,10 +98,6 @@ final class ClientFormats
 
     static final FrameFormat ANSWERS = format()
         .with(MemberStateDecoder.TEMPLATE_ID, MemberStateDecoder.BLOCK_LENGTH)
-        .grownAt(MemberStateDecoder.TEMPLATE_ID, MemberStateDecoder.formationSinceVersion(),
-            MemberStateDecoder.formationEncodingOffset())
-        .grownAt(MemberStateDecoder.TEMPLATE_ID, MemberStateDecoder.wideWindowSinceVersion(),
-            MemberStateDecoder.wideWindowEncodingOffset())
         .with(SessionOpenedDecoder.TEMPLATE_ID, SessionOpenedDecoder.BLOCK_LENGTH)
         .withBody(ProducerOpenedDecoder.TEMPLATE_ID, ProducerOpenedDecoder.BLOCK_LENGTH)
         .withGroup(AcksDecoder.TEMPLATE_ID, AcksDecoder.BLOCK_LENGTH,
@@ -118,9 +114,6 @@ final class ClientFormats
         .with(CommandSkippedDecoder.TEMPLATE_ID, CommandSkippedDecoder.BLOCK_LENGTH)
         .withGroup(StatusDecoder.TEMPLATE_ID, StatusDecoder.BLOCK_LENGTH,
             StatusDecoder.MembersDecoder.sbeBlockLength(), MemberStatus.MAX_PEERS)
-        .grownAt(StatusDecoder.TEMPLATE_ID, StatusDecoder.releaseSinceVersion(), StatusDecoder.releaseEncodingOffset())
-        .grownAt(StatusDecoder.TEMPLATE_ID, StatusDecoder.featureLevelSinceVersion(),
-            StatusDecoder.featureLevelEncodingOffset())
         .withBody(MemberListDecoder.TEMPLATE_ID, MemberListDecoder.BLOCK_LENGTH)
         .with(LogStatusDecoder.TEMPLATE_ID, LogStatusDecoder.BLOCK_LENGTH)
         .with(KeyStatusDecoder.TEMPLATE_ID, KeyStatusDecoder.BLOCK_LENGTH)
@@ -128,15 +121,11 @@ final class ClientFormats
         .withBody(NamedLogsStatusDecoder.TEMPLATE_ID, NamedLogsStatusDecoder.BLOCK_LENGTH)
         .withBody(PlacementStatusDecoder.TEMPLATE_ID, PlacementStatusDecoder.BLOCK_LENGTH)
         .withBody(VersionStatusDecoder.TEMPLATE_ID, VersionStatusDecoder.BLOCK_LENGTH)
-        .grownAt(VersionStatusDecoder.TEMPLATE_ID, VersionStatusDecoder.storedSinceVersion(),
-            VersionStatusDecoder.storedEncodingOffset())
         .withBody(AlarmDecoder.TEMPLATE_ID, AlarmDecoder.BLOCK_LENGTH)
         .with(StartFoundDecoder.TEMPLATE_ID, StartFoundDecoder.BLOCK_LENGTH)
         .with(SnapshotTakenDecoder.TEMPLATE_ID, SnapshotTakenDecoder.BLOCK_LENGTH)
         .withBody(SavedPositionDecoder.TEMPLATE_ID, SavedPositionDecoder.BLOCK_LENGTH)
         .with(MemberChangedDecoder.TEMPLATE_ID, MemberChangedDecoder.BLOCK_LENGTH)
-        .grownAt(MemberChangedDecoder.TEMPLATE_ID, MemberChangedDecoder.isDecidedSinceVersion(),
-            MemberChangedDecoder.isDecidedEncodingOffset())
         .withBody(ClusterMembersDecoder.TEMPLATE_ID, ClusterMembersDecoder.BLOCK_LENGTH);
 
     static final FrameFormat COMMANDS = format()

@@ -3,7 +3,9 @@ package io.synod.transport.client;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.codecs.client.AskStatusDecoder;
 import io.synod.codecs.client.ClientHeaderDecoder;
+import io.synod.codecs.client.ConnectDecoder;
 import io.synod.transport.FieldRules;
 import io.synod.transport.FrameError;
 import io.synod.transport.FrameFormat;
@@ -63,8 +65,8 @@ final class ClientFrameCheck
     }
 
     /**
-     * Checks a frame in the order of the {@link FrameError} constants, except that the connection id is checked right
-     * after the other address fields.
+     * Checks a frame in the order of the {@link FrameError} constants, except that the connection id and the
+     * version are checked right after the other address fields.
      */
     FrameError check(final DirectBuffer buffer, final int offset, final int length)
     {
@@ -91,6 +93,17 @@ final class ClientFrameCheck
             return FrameError.UNKNOWN_SENDER;
         }
         final boolean isKnown = connectionId == ANY_CONNECTION || header.connectionId() == connectionId;
-        return isKnown && header.connectionId() != 0 ? layout().check() : FrameError.CONNECTION;
+        if (!isKnown || header.connectionId() == 0)
+        {
+            return FrameError.CONNECTION;
+        }
+        return header.version() >= ClientVersions.OLDEST || isNeededForRefusal(header.templateId()) ?
+            layout().check() : FrameError.OUTDATED_CLIENT_SCHEMA;
+    }
+
+    /** An outdated client may connect, to be refused, and may ask for the status, whose alarm explains the refusal. */
+    private static boolean isNeededForRefusal(final int templateId)
+    {
+        return templateId == ConnectDecoder.TEMPLATE_ID || templateId == AskStatusDecoder.TEMPLATE_ID;
     }
 }

@@ -8,10 +8,6 @@ import io.synod.protocol.Ballot;
 @Internal
 public final class MemberState
 {
-    /** The first version of the client schema that has producers and atomic appends. */
-    static final int PRODUCERS_SINCE_VERSION = 4;
-    /** The first version of the client schema whose members have filters, and whose clients can read subjects. */
-    public static final int SUBJECTS_SINCE_VERSION = 6;
     static final int POSITION_CHECKS_SINCE_VERSION = 7;
     /** The first version whose clients understand SessionExpired, and refusals in acknowledgements. */
     public static final int OUTCOMES_SINCE_VERSION = 7;
@@ -27,10 +23,7 @@ public final class MemberState
     private boolean isJournalFull;
     private int refusal;
     private long formation;
-    private boolean knowsPositions = true;
-    private boolean knowsProducers = true;
     private boolean checksPositions = true;
-    private boolean knowsFilters = true;
 
     /** Sets the ballot of the member's leader ({@link Ballot#NONE} if unknown), and whether the member leads. */
     public MemberState leader(final long newLeaderBallot, final boolean leads)
@@ -139,42 +132,6 @@ public final class MemberState
     public long formation()
     {
         return formation;
-    }
-
-    /** Sets whether the member can save the positions of subscriptions: members of the first release cannot. */
-    public MemberState knowsPositions(final boolean newKnowsPositions)
-    {
-        knowsPositions = newKnowsPositions;
-        return this;
-    }
-
-    public boolean knowsPositions()
-    {
-        return knowsPositions;
-    }
-
-    /** Sets whether the member accepts producers and atomic appends. Members before 0.2.0 drop these requests. */
-    public MemberState knowsProducers(final boolean newKnowsProducers)
-    {
-        knowsProducers = newKnowsProducers;
-        return this;
-    }
-
-    public boolean knowsProducers()
-    {
-        return knowsProducers;
-    }
-
-    public MemberState knowsFilters(final boolean newKnowsFilters)
-    {
-        knowsFilters = newKnowsFilters;
-        return this;
-    }
-
-    /** Whether the member serves filtered subscriptions. One that does not has no subjects either. */
-    public boolean knowsFilters()
-    {
-        return knowsFilters;
     }
 
     public MemberState checksPositions(final boolean newChecksPositions)

@@ -52,7 +52,7 @@ public final class MemberStatus
     /** Maximum length of {@link #release}. */
     public static final int MAX_RELEASE_LENGTH = 32;
 
-    /** The member's release; empty for 0.0.2 and earlier, which do not report it. */
+    /** The member's release. */
     public String release = "";
 
     /** The value of the member's {@code members} option; empty if it was not sent. */
@@ -67,13 +67,13 @@ public final class MemberStatus
     /** How much of the log the member retains; null if it was not sent. */
     public LogStatus log;
 
-    /** The state of the member's key file; null if it has none, or its release is older than 0.1.0. */
+    /** The state of the member's key file; null if it has none. */
     public KeyStatus keys;
 
     /** The member's summary of the named logs; null without the option {@code namedLogs}. */
     public NamedLogsStatus namedLogs;
 
-    /** Zones and the largest named logs; empty without the option {@code namedLogs}, and before release 0.2.0. */
+    /** Zones and the largest named logs; empty without the option {@code namedLogs}. */
     public PlacementStatus placement = PlacementStatus.EMPTY;
 
     /**
@@ -115,8 +115,7 @@ public final class MemberStatus
     public long commands;
 
     /**
-     * A histogram of command latency on this member while it was the leader. Each bucket's count wraps at 2^32. All
-     * counts are 0 if the member does not report them.
+     * A histogram of command latency on this member while it was the leader. Each bucket's count wraps at 2^32.
      */
     public final long[] commandTimes = new long[TIMES];
 
@@ -126,14 +125,11 @@ public final class MemberStatus
     /** A histogram of fsync times, with the same buckets as {@link #commandTimes}. */
     public final long[] forceTimes = new long[TIMES];
 
-    /** Milliseconds since the member last served a complete backup; -1 if it never has, or does not report it. */
+    /** Milliseconds since the member last served a complete backup; -1 if it never has. */
     public long backupAgeMs = -1;
 
-    /** The version of the protocol between members that all have reached; 0 if it is unknown, or not reported. */
+    /** The version of the protocol between members that all have reached; 0 if it is unknown. */
     public int featureLevel;
-
-    /** The number of connections that read named logs, and whose client is of release 0.3.0 or older. */
-    public int undeclaredReaders;
 
     /** Whether this replica of a named log refuses commands, also after a restart, and has none that are undecided. */
     public boolean isSealed;
@@ -168,7 +164,7 @@ public final class MemberStatus
     /** This member's view of every member, including itself. */
     public final List<Peer> peers = new ArrayList<>();
 
-    /** The member's links to the peers that it has reached; empty if its release does not report them. */
+    /** The member's links to the peers that it has reached. */
     public final List<LinkStatus> links = new ArrayList<>();
 
     /** Returns more about some of the {@link #versions}. */

@@ -97,6 +97,10 @@ public final class ReplyAdapter extends CountedFrames
     public boolean onFrame(final DirectBuffer buffer, final int offset, final int length)
     {
         final FrameError refusal = check.check(buffer, offset, length);
+        if (refusal == FrameError.OUTDATED_CLIENT_SCHEMA)
+        {
+            inbox.onOutdatedMember(check.memberId());
+        }
         return counted(refusal == FrameError.NONE ? read(check.layout(), check.memberId()) : refusal);
     }
 
@@ -154,12 +158,9 @@ public final class ReplyAdapter extends CountedFrames
             .limits(memberState.sessionTimeoutNs(), memberState.maxCommandLength(), memberState.maxInFlight())
             .log(memberState.durability(), memberState.decidedSequence(), memberState.isJournalFull() == 1)
             .refusal(memberState.refusal())
-            .formation(frame.version() == 0 ? 0 : memberState.formation())
+            .formation(memberState.formation())
             .wideWindow(Math.max(0, memberState.wideWindow()))
-            .knowsPositions(frame.version() != 0)
-            .knowsFilters(frame.version() >= MemberState.SUBJECTS_SINCE_VERSION)
-            .checksPositions(frame.version() >= MemberState.POSITION_CHECKS_SINCE_VERSION)
-            .knowsProducers(frame.version() >= MemberState.PRODUCERS_SINCE_VERSION);
+            .checksPositions(frame.version() >= MemberState.POSITION_CHECKS_SINCE_VERSION);
         inbox.onMemberState(memberId, state);
         return FrameError.NONE;
     }
@@ -419,12 +420,7 @@ public final class ReplyAdapter extends CountedFrames
         {
             return result > 0 ? FrameError.SLOT : FrameError.CODE;
         }
-        if (frame.version() >= MemberChangedDecoder.isDecidedSinceVersion() &&
-            !ClientRules.isFlag(memberChanged.isDecided()))
-        {
-            return FrameError.FLAGS;
-        }
-        inbox.admin().onMemberChanged(memberId, memberChanged.nonce(), result, memberChanged.isDecided() == 1);
+        inbox.admin().onMemberChanged(memberId, memberChanged.nonce(), result);
         return FrameError.NONE;
     }
 

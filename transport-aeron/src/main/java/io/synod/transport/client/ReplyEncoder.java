@@ -454,7 +454,7 @@ public final class ReplyEncoder implements ReplyOutbox
             .forces(status.forces)
             .backupAgeMs(status.backupAgeMs)
             .featureLevel(status.featureLevel)
-            .undeclaredReaders(status.undeclaredReaders)
+            .reserved(0)
             .isSealed(flag(status.isSealed));
         for (int i = 0; i < MemberStatus.TIMES; i++)
         {

@@ -16,6 +16,11 @@ public interface ReplyInbox
 {
     void onMemberState(int memberId, MemberState state);
 
+    /** Takes the place of each response of a member whose version is below {@link ClientVersions#OLDEST}. */
+    default void onOutdatedMember(final int memberId)
+    {
+    }
+
     /** Returns the receiver of the responses to administrative requests. */
     default AdminReplyInbox admin()
     {

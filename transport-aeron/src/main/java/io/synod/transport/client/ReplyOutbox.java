@@ -83,19 +83,19 @@ public interface ReplyOutbox
      */
     int maxWholeAnswer();
 
-    /** Sends a part of a long result. The client needs schema version {@link AnswerLimits#PARTS_SINCE_VERSION}. */
+    /** Sends a part of a long result. */
     boolean sendAnswerPart(AnswerPart part);
 
     /**
      * Reports that the member has discarded the results up to a request. Any of these that the client has not yet
-     * received are lost. The client must support schema version {@link AnswerLimits#PARTS_SINCE_VERSION}.
+     * received are lost.
      */
     boolean sendAnswersLost(long sessionId, long throughRequest);
 
     /** Reports that the state machine is stuck. This holds for the next {@link #sendMemberState} only. */
     boolean sendMachineStuck(MachineMethod method);
 
-    /** Takes the place of a result. The client must support schema version {@link AnswerLimits#SKIPS_SINCE_VERSION}. */
+    /** Takes the place of a result. */
     boolean sendCommandSkipped(long sessionId, long requestId);
 
     boolean sendSkipStatus(long nonce, SkipStatus status);

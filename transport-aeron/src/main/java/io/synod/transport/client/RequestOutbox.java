@@ -42,10 +42,7 @@ public interface RequestOutbox
      */
     boolean sendAppendBatch(long sessionId, long requestId, DirectBuffer buffer, int offset, int length);
 
-    /**
-     * As {@link #sendAppendBatch}, but all commands go into one entry, or none does. Members before 0.2.0 drop this
-     * request and {@link #sendOpenProducer}: see {@link MemberState#knowsProducers}.
-     */
+    /** As {@link #sendAppendBatch}, but all commands go into one entry, or none does. */
     boolean sendAppendAtomic(long sessionId, long requestId, DirectBuffer list, int offset, int length);
 
     /**
@@ -76,7 +73,7 @@ public interface RequestOutbox
      */
     boolean sendSubscribe(long subscriptionId, long fromSequence);
 
-    /** As {@link #sendSubscribe}, if the member {@linkplain MemberState#knowsFilters knows filters}. */
+    /** As {@link #sendSubscribe}, for the commands that pass a filter. */
     boolean sendSubscribeFiltered(long subscriptionId, long fromSequence, SubjectFilter filter);
 
     boolean sendUnsubscribe(long subscriptionId);
@@ -94,11 +91,11 @@ public interface RequestOutbox
 
     /**
      * Lets the leader activate the versions that all members support, for the next second. The member responds with its
-     * status, so repeat the request until that shows the versions as active. Members before 0.3.0 drop this request.
+     * status, so repeat the request until that shows the versions as active.
      */
     boolean sendActivateVersions(long nonce);
 
-    /** Asks about a failed command or timer, or orders it to be skipped. Members before 1.0.0 drop this request. */
+    /** Asks about a failed command or timer, or orders it to be skipped. */
     boolean sendSkip(long nonce, SkipRequest request);
 
     /**

@@ -83,14 +83,11 @@ final class StatusReader
         status.connections = decoder.connections();
         status.subscriptions = decoder.subscriptions();
         status.faultySlots = decoder.faultySlots();
-        // Older members do not report the following fields.
         status.forces = Math.max(0, decoder.forces());
         status.backupAgeMs = Math.max(-1, decoder.backupAgeMs());
         status.featureLevel = Math.max(0, decoder.featureLevel());
-        status.undeclaredReaders = Math.max(0, decoder.undeclaredReaders());
         status.isSealed = decoder.isSealed() == 1;
-        final boolean hasTimes = decoder.actingVersion() >= StatusDecoder.commandTimesSinceVersion();
-        for (int i = 0; i < MemberStatus.TIMES && hasTimes; i++)
+        for (int i = 0; i < MemberStatus.TIMES; i++)
         {
             status.commandTimes[i] = decoder.commandTimes(i);
             status.forceTimes[i] = decoder.forceTimes(i);

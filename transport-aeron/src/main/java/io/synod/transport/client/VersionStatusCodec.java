@@ -39,8 +39,7 @@ final class VersionStatusCodec
     {
         final VersionStatusDecoder decoder = new VersionStatusDecoder()
             .wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
-        final boolean hasDetails = frame.version() >= VersionStatusDecoder.storedSinceVersion();
-        final int stored = hasDetails ? decoder.stored() : 0;
+        final int stored = decoder.stored();
         if (!FieldRules.isMachineVersion(decoder.supported()) || !FieldRules.isMachineVersion(decoder.active()) ||
             !FieldRules.isMachineVersion(stored))
         {
@@ -57,7 +56,7 @@ final class VersionStatusCodec
         }
         inbox.onVersionStatus(memberId, decoder.nonce(), new MachineVersion(names.group(2), names.group(1),
             decoder.supported(), decoder.active(), decoder.schemaHash(), decoder.isAutomatic() == 1),
-            new VersionDetails(hasDetails ? decoder.detailHash() : 0, stored));
+            new VersionDetails(decoder.detailHash(), stored));
         return FrameError.NONE;
     }
 }

@@ -107,21 +107,12 @@ final class ResponsePathTest implements ResponsePath.Network
     }
 
     @Test
-    void aReleasedMemberRespondsDirectly()
+    void aMemberWhoseRouteAnswersAreLostRespondsDirectly()
     {
         routes = null;
         connectTo(REMOTE);
         assertEquals(DIRECT, channelAfter(201));
         assertEquals(DIRECT, channelAfter(5_000));
-    }
-
-    @Test
-    void theClientLeavesTheRouteOfADowngradedMember()
-    {
-        connectTo(REMOTE);
-        assertEquals(ROUTE, channelAfter(1_000));
-        routes = null;
-        assertEquals(DIRECT, channelAfter(10_000));
     }
 
     @Test

@@ -26,8 +26,7 @@ final class ClientLoopback
     /** From a client that speaks this version. */
     static Outboxes to(final Inboxes inbox, final int version)
     {
-        final InvocationHandler answers = (proxy, method, said) -> method.getName().equals("sendMemberChanged") ?
-            Calls.pass(method, Inboxes.class, inbox, ClientFrames.MEMBER, said[0], said[1], (long)said[1] > 0) :
+        final InvocationHandler answers = (proxy, method, said) ->
             Calls.pass(method, Inboxes.class, inbox, ClientFrames.MEMBER, said);
         return new Outboxes(
             Calls.to(RequestOutbox.class, (proxy, method, said) -> switch (method.getName())

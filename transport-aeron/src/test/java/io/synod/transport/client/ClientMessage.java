@@ -280,7 +280,6 @@ enum ClientMessage
         status.forces = 12;
         status.backupAgeMs = 13;
         status.featureLevel = 5;
-        status.undeclaredReaders = 14;
         status.isSealed = true;
         Arrays.setAll(status.commandTimes, i -> 14 + i);
         Arrays.setAll(status.forceTimes, i -> 31 + i);

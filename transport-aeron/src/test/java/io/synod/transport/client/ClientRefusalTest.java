@@ -34,7 +34,7 @@ class ClientRefusalTest
         FrameError.TRAILING_BYTES, FrameError.BALLOT, FrameError.BALLOT_OWNER, FrameError.SLOT, FrameError.FLAGS,
         FrameError.CONNECTION, FrameError.SESSION, FrameError.REQUEST_ID, FrameError.SEQUENCE, FrameError.SUBSCRIPTION,
         FrameError.CHANNEL, FrameError.RUNS, FrameError.PART, FrameError.CODE, FrameError.MEMBER, FrameError.RANGE,
-        FrameError.MALFORMED_BODY);
+        FrameError.MALFORMED_BODY, FrameError.OUTDATED_CLIENT_SCHEMA);
 
     private static final long ABOVE = (1L << 62) + 1;
     private static final long SESSION = ClientMessage.SESSION;
@@ -157,6 +157,8 @@ class ClientRefusalTest
                 ClientFrames.CONNECTION_OFFSET, 0),
             withLong(FrameError.CONNECTION, "an answer for another's", ClientMessage.ACKS,
                 ClientFrames.CONNECTION_OFFSET, 5),
+            withShort(FrameError.OUTDATED_CLIENT_SCHEMA, "an append of an outdated client", ClientMessage.APPEND,
+                ClientFrames.VERSION_OFFSET, ClientVersions.OLDEST - 1),
             withLong(FrameError.CONNECTION, "commands for none", ClientMessage.COMMANDS,
                 ClientFrames.CONNECTION_OFFSET, 0));
     }

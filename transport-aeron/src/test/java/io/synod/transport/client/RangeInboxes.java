@@ -548,8 +548,7 @@ final class RangeInboxes implements Inboxes
     }
 
     @Override
-    public void onMemberChanged(
-        final int memberId, final long nonce, final long result, final boolean isDecided)
+    public void onMemberChanged(final int memberId, final long nonce, final long result)
     {
         from(memberId);
         that(result >= -25 && result <= GREATEST);
