@@ -7,7 +7,6 @@ import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -30,10 +29,7 @@ import io.grpc.stub.StreamObserver;
 
 import io.synod.Consistency;
 import io.synod.store.LeaseStatus;
-import io.synod.store.Refusal;
 import io.synod.store.Store;
-import io.synod.store.StoreException;
-import io.synod.support.Causes;
 
 /**
  * Authenticates the callers of the etcd gateway and looks up their permissions. While authentication is enabled, each
@@ -266,25 +262,8 @@ final class Access implements ServerInterceptor
     {
         final long sentNs = System.nanoTime();
         final byte[] old = before.users().toBytes();
-        return store.users(old, consistency).handle((bytes, ex) ->
-        {
-            if (ex != null && !isOfEarlierRelease(ex))
-            {
-                throw new CompletionException(ex);
-            }
-            return new CachedUsers(ex != null || bytes == old ? before.users() : Users.of(bytes), sentNs);
-        });
-    }
-
-    /**
-     * Whether the query failed because the member's release does not support users, in which case none exist. Such a
-     * member's store refuses the query as malformed. The store's client also reports {@code MALFORMED}, if it cannot
-     * read a reply, but always with revision 0.
-     */
-    private static boolean isOfEarlierRelease(final Throwable ex)
-    {
-        return Causes.unwrap(ex) instanceof StoreException refused &&
-            refused.refusal() == Refusal.MALFORMED && refused.revision() > 0;
+        return store.users(old, consistency)
+            .thenApply(bytes -> new CachedUsers(bytes == old ? before.users() : Users.of(bytes), sentNs));
     }
 
     /** Changes the users if the caller is an administrator. Retries if a concurrent change came first. */

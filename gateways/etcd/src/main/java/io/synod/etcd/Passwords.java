@@ -30,8 +30,8 @@ import io.synod.support.Daemon;
  * Hashes and verifies passwords. That is deliberately slow, so it runs on one separate thread, where a flood of
  * attempts cannot delay other calls.
  * <p>
- * Hashes are bcrypt, as in etcd, so that users can be imported and exported. Passwords that are too long for bcrypt,
- * and those set under Synod 0.0.3, are stored as a salt followed by a PBKDF2 hash.
+ * Hashes are bcrypt, as in etcd, so that users can be imported and exported. Passwords that are too long for bcrypt
+ * are stored as a salt followed by a PBKDF2 hash, which is accepted for a password of any length.
  */
 final class Passwords
 {

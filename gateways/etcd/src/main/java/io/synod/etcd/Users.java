@@ -40,10 +40,7 @@ final class Users
     final boolean isEnabled;
     /** etcd's auth revision, which counts all changes except enabling authentication. */
     final long revision;
-    /**
-     * A random value that every token depends on, replaced whenever authentication is enabled. It is not a secret,
-     * although Synod 0.0.3 used it as one.
-     */
+    /** A random value that every token depends on, replaced whenever authentication is enabled. It is not a secret. */
     final ByteString epoch;
     private final NavigableMap<String, User> users;
     private final NavigableMap<String, Role> roles;
@@ -100,7 +97,7 @@ final class Users
                 final Role role = Role.parseDelimitedFrom(in);
                 roles.put(role.getName().toStringUtf8(), role);
             }
-            // The issuers' keys come last. Gateways of Synod 0.0.3 neither read nor write them.
+            // The issuers' keys come last. There may be none.
             final List<ByteString> issuers = new ArrayList<>();
             while (in.available() > 0)
             {

@@ -3,7 +3,6 @@ package io.synod.etcd;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -19,7 +18,6 @@ import io.synod.store.Store;
 import io.synod.testkit.PartialLog;
 
 import static org.junit.jupiter.api.Assertions.assertNotSame;
-import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -82,14 +80,5 @@ final class AccessTest
         assertTrue(access.users().join().isEnabled);
         answer = answerWith(Users.NONE.add("root", ByteString.EMPTY));
         assertNotSame(Rights.ALL, access.nearestRights().join());
-    }
-
-    @Test
-    void membersOfEarlierReleasesHaveNone()
-    {
-        final byte[] text = "a question of kind 37 is not known to this release".getBytes(StandardCharsets.US_ASCII);
-        answer = ByteBuffer.allocate(13 + text.length).order(ByteOrder.LITTLE_ENDIAN)
-            .put((byte)1).putLong(1).putInt(text.length).put(text).array();
-        assertSame(Rights.ALL, access.rights().join());
     }
 }

@@ -26,7 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("once")
 class SignInTest
 {
-    /** As a gateway of 0.0.3 stored them: authentication is enabled, and root has the password "top". */
+    /** Stored users with a PBKDF2 hash and no issuers: authentication is enabled, and root has the password "top". */
     private static final String RELEASED_USERS =
         "AAAAAAAAAAMBAQAAAAAAAAADeb1sFsfNGhaITBWSOiTfXR61j3HEGPM36mTqjqCN9EQAAAABPgoEcm9vdBIwB9rYza" +
         "UAa/9IDbuT+PwOvrs/xVt824KJRps05akrhtYgAnCbYexTuwyGmEpPiB0jGgRyb290AAAAAA==";

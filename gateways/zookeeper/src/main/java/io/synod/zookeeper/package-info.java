@@ -16,6 +16,6 @@
  * <dd>{@link GatewayConfig}, {@link ZooKeeperGateway}</dd>
  * </dl>
  * May import: {@code io.synod}, {@code io.synod.node}, {@code io.synod.spi}, {@code io.synod.machines},
- * {@code io.synod.store}, {@code io.synod.tree} and Netty.
+ * {@code io.synod.store}, {@code io.synod.tree}, {@code io.synod.zookeeper.oldformats} and Netty.
  */
 package io.synod.zookeeper;

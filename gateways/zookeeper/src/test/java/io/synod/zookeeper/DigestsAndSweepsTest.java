@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.zookeeper;
 
+import java.util.Arrays;
 import java.util.List;
 
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
@@ -11,6 +12,8 @@ import io.synod.tree.Acl;
 import io.synod.tree.Identity;
 import io.synod.tree.RecordWriter;
 import io.synod.tree.TreeError;
+import io.synod.tree.TreeOp;
+import io.synod.tree.TreeRequest;
 import io.synod.zookeeper.SimGateways.Session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -50,6 +53,21 @@ class DigestsAndSweepsTest
             final boolean isValid = new DigestAuthenticationProvider().isValid(digest);
             assertEquals(isValid ? TreeError.OK : TreeError.INVALID_ACL, createFor(digest), digest);
         }
+    }
+
+    @Test
+    void aStoredChangeWithoutTheLastFieldStillRefusesAnEmptyUserName()
+    {
+        final TreeOp op = new TreeOp.SetAcl("/", List.of(new Acl(Acl.READ, new Identity("digest", ":hash"))), -1);
+        final TreeRequest.Origin origin = new TreeRequest.Origin(0, 0);
+        cluster.tree.append(TreeRequest.open(origin, new byte[1], SimGateways.TIMEOUT_MS), 0);
+        final byte[] change = TreeRequest.change(origin, new TreeRequest.Change(
+            cluster.tree.last().zxid(), cluster.tree.last().step(), List.of(), false, List.of(op)));
+
+        cluster.tree.append(Arrays.copyOf(change, change.length - 1), 0);
+        assertEquals(Acl.OPEN, cluster.tree.last().find("/").acl());
+        cluster.tree.append(change, 0);
+        assertEquals(":hash", cluster.tree.last().find("/").acl().get(0).identity().id());
     }
 
     private int commandsOfSweep()

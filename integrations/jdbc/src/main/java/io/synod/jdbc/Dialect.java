@@ -75,7 +75,7 @@ enum Dialect
 
     OTHER("0", "", "");
 
-    /** The definition of the optional column for the log position. Release 0.1.0 neither creates nor writes it. */
+    /** The definition of the optional column for the log position. An existing table may lack it. */
     static final String POSITION_COLUMN = "log_position varchar(64)";
 
     /** The first key of the sink's advisory locks in PostgreSQL: "Synd" in ASCII. */

@@ -22,8 +22,8 @@ record Offset(int logId, long nextSequence, long lastTimeNs)
 
     /**
      * Creates an offset from a row's columns. {@code text} is the column {@code log_position}, and may be null. It is
-     * used only if it agrees with the sequence and the time, because it can be stale: release 0.1.0 and operators
-     * update only the columns for the sequence and the time.
+     * used only if it agrees with the sequence and the time, because it can be stale: an operator may update only the
+     * columns for the sequence and the time.
      */
     static Offset of(final long nextSequence, final long lastTimeNs, final String text)
     {

@@ -297,7 +297,7 @@ abstract class AnyDatabaseTests extends SinkFixture
     }
 
     @Test
-    void usesTheTableOfRelease010AndSharesItWithThatRelease() throws Exception
+    void usesATableWithoutThePositionAndIgnoresAStalePosition() throws Exception
     {
         database.execute("drop table if exists synod_offsets");
         try (InputStream sql = getClass().getResourceAsStream(
@@ -310,7 +310,7 @@ abstract class AnyDatabaseTests extends SinkFixture
             // The row is from another cluster.
             assertEquals(4, assertInstanceOf(SinkException.class, failureOf(sink)).sequence());
         }
-        moveLikeRelease010();
+        moveWithoutPosition();
         append(3);
         try (JdbcSink sink = builder().start(dataSource, Ledger::writeMessages))
         {
@@ -320,10 +320,10 @@ abstract class AnyDatabaseTests extends SinkFixture
                 database.column("select log_position from synod_offsets").get(0) != null);
             assertTrue(database.column("select log_position from synod_offsets").get(0).startsWith(last + 1 + "@0/"));
         }
-        // What release 0.1.0 leaves in the new column is outdated, and may even name another log.
+        // What such a move leaves in the position column is outdated, and may even name another log.
         database.execute("update synod_offsets set log_position = replace(log_position, '@0/', '@7/')");
         last = client.append("old", Codec.utf8()).get();
-        moveLikeRelease010();
+        moveWithoutPosition();
         append(3);
         try (JdbcSink sink = builder().start(dataSource, Ledger::writeMessages))
         {
@@ -331,8 +331,8 @@ abstract class AnyDatabaseTests extends SinkFixture
         }
     }
 
-    /** Moves the offset past the last command, and sets only the columns that release 0.1.0 knows. */
-    private void moveLikeRelease010() throws SQLException
+    /** Moves the offset past the last command, and sets only the sequence and the time. */
+    private void moveWithoutPosition() throws SQLException
     {
         database.execute("update synod_offsets set next_sequence = " + (last + 1) + ", last_time_ns = " +
             Positions.before(client, last + 1).lastTimeNs() + ", session_id = 1 where sink = 'ledger'");

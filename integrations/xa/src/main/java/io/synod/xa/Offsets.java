@@ -21,7 +21,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
  * Reads and writes consumers' offsets in the store. Each consumer has two keys. The offset key contains only the
- * sequence, and is the only key that release 0.1.0 uses. The position key contains a full {@link LogPosition}, with the
+ * sequence. The position key contains a full {@link LogPosition}, with the
  * log id and the time. The position key is stale if the offset key was written after it.
  */
 final class Offsets

@@ -450,9 +450,9 @@ class SynodXaTest
         manager.commit();
     }
 
-    /** A process of that release reads and writes an offset as the methods for numbers do. */
+    /** The methods for numbers read and write only the offset key. */
     @Test
-    void continuesWithTheKeysOfRelease010AndBesideItsProcesses() throws Exception
+    void continuesWithStoredKeysThatHaveNoPosition() throws Exception
     {
         final Properties released = new Properties();
         try (InputStream in = SynodXaTest.class.getResourceAsStream("/store-0.1.0.properties"))

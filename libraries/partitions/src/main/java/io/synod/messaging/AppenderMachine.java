@@ -20,7 +20,7 @@ import io.synod.support.FieldWriter;
  * refuse a command. The leader's {@link AppenderLimit} may replace an APPEND with OUTBOX_FULL or FORBIDDEN.
  * <pre>
  *   APPEND       offsets, commands -&gt; DONE, log id, (target, last number)* | CONFLICT | BUSY, target | INVALID, text
- *   OUTBOX_FULL                    -&gt; BUSY, empty target. Release 0.1.0 replies INVALID, and also changes nothing.
+ *   OUTBOX_FULL                    -&gt; BUSY, empty target
  *   FORBIDDEN    text              -&gt; FORBIDDEN, text
  *   OFFSET       name; a query     -&gt; DONE, value
  *   AWAIT_SPACE  target; a query   -&gt; DONE, once a batch for that target may no longer be BUSY

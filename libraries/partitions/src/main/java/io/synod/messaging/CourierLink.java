@@ -23,8 +23,7 @@ import io.synod.support.FieldWriter;
  * commands. After any failure, the link starts again at the next tick.
  * <p>
  * No access check restricts a courier, so the courier of an {@link AtomicAppender} itself checks that the catalog lists
- * a log as the appender's target. Messages for a dropped log are discarded by acknowledging them, not by a special
- * command, because replicas of all releases apply an acknowledgement in the same way.
+ * a log as the appender's target. Messages for a dropped log are discarded by acknowledging them.
  */
 final class CourierLink
 {

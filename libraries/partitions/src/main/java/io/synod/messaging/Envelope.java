@@ -19,7 +19,7 @@ import io.synod.support.FieldWriter;
  *   ACKNOWLEDGE  sender's id, (target, last number received)*
  *   PAUSE        token                                                                   -&gt; 1 if it has paused
  *   RELEASE      token                                                                   -&gt; 1 if it was still paused
- *   RECEIVED     sender's id, and since 0.2.0 its name; a query                          -&gt; last number received
+ *   RECEIVED     sender's id, sender's name; a query                                     -&gt; last number received
  *   ARRIVED      sender's id, number; a query of a {@link TargetMachine}, which waits    -&gt; last number received
  *   IS_VALID     sequence; a query of a {@link TargetMachine}                            -&gt; 0 if readers skip it
  *   RENUMBER     target, last number to discard, number after which the other messages continue; from a recovery

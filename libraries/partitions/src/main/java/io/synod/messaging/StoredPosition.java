@@ -12,10 +12,9 @@ import io.synod.failure.Reason;
 
 /**
  * A {@link LogPosition} as an {@link AtomicAppender} stores it: in three of its offsets (named {@code long} values that
- * a batch updates atomically). Using ordinary offsets keeps the format compatible with release 0.1.0.
+ * a batch updates atomically).
  *
  * @param sequence      the position's sequence. It is stored under the name that the application gave the position.
- *                      Release 0.1.0 reads and updates only this offset.
  * @param timeNs        the position's time.
  * @param idAndChecksum the log's id, and a checksum of the other two fields. The checksum no longer matches if only the
  *                      sequence was updated.

@@ -101,7 +101,7 @@ final class TargetMachine implements ReplicatedStateMachine
         else
         {
             result = received.getOrDefault(in.readInt(), 0L);
-            if (kind == Envelope.RECEIVED && in.hasMore() && !in.readText().equals(appender))
+            if (kind == Envelope.RECEIVED && !in.readText().equals(appender))
             {
                 refuse(reply);
                 return;

@@ -169,7 +169,7 @@ public final class Producer<T>
 
     /**
      * Sends several records to one partition atomically: all are stored, with consecutive sequences, or none is. It
-     * needs members of release 0.2.0 or later, and has the limits of {@link OrderedLog#appendAll}.
+     * has the limits of {@link OrderedLog#appendAll}.
      *
      * @param records at least one. They must have the same key, which may be null, or the same chosen partition.
      * @return a future that completes with the partition and sequence of the first record.

@@ -19,8 +19,6 @@ import io.synod.topics.format.RecordFormat;
  * <pre>{@code
  * producer.send(ProducerRecord.of("ann", order).withTimestamp(order.placedAt()).withHeader("source", "web"));
  * }</pre>
- * A consumer of release 0.1.0 stops at a record with a null value, a timestamp, a repeated header, or a header whose
- * value is null or not UTF-8. It reads all other records.
  *
  * @param <T> the type of the value.
  */

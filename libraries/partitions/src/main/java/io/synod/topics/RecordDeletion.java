@@ -44,7 +44,7 @@ record RecordDeletion(TopicAssembly assembly, int partition)
             log, checked(name, sequence, end), end, current.filter(RecordDeletion::mayHaveLargeRecords).isPresent())));
     }
 
-    /** Gateways of release 0.3.0 set no mark, but need the config unless a record compresses well. */
+    /** Large records may have been stored without the mark. They needed the config, unless they compress well. */
     private static boolean mayHaveLargeRecords(final LogInfo log)
     {
         return PartitionMarks.of(log).hasLargeRecords() ||

@@ -116,7 +116,7 @@ public final class Topic implements DeadLetter.Target
     /**
      * Opens a producer with a stable name, so that records resent after a crash are dropped as duplicates. Opening it
      * fences the previous producer of that name. The client needs the right to read as well as to produce, because the
-     * producer reads its last record in each partition. The members must run release 0.2.0 or later.
+     * producer reads its last record in each partition.
      *
      * @param name  1 to 128 printable ASCII characters without spaces.
      * @param codec encodes the values.

@@ -174,7 +174,7 @@ record TopicAssembly(NamedLogs logs, TopicLogs names)
     }
 
     /**
-     * Invalidates the offsets of missing partitions. An offset stored by release 0.1.0 has no log id, and would appear
+     * Invalidates the offsets of missing partitions. An offset without a log id would otherwise appear
      * valid in the new log once that log is long enough.
      */
     private CompletableFuture<?> markLostOffsets(final TopicParts parts)

@@ -255,8 +255,8 @@ public final class Topics
      *
      * @param name       the topic's name.
      * @param partitions the new total, up to {@link #MAX_PARTITIONS}.
-     * @return a future that fails with {@link Reason#REJECTED} if the topic has more partitions, or a group has a
-     *         consumer of release 0.1.0. It fails like {@link #open} if the topic is damaged.
+     * @return a future that fails with {@link Reason#REJECTED} if the topic has more partitions. It fails like {@link
+     *     #open} if the topic is damaged.
      */
     public CompletableFuture<TopicInfo> increasePartitions(final String name, final int partitions)
     {

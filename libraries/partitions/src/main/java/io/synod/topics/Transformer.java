@@ -136,7 +136,7 @@ public final class Transformer<T>
             throw new SynodException(Reason.INVALID_POSITION, "the appender '" + marks.appender() + "' has lost the " +
                 "position of group '" + marks.keys().group() + "' in partition " + next.partition() + ", so the " +
                 "outputs of records " + mark.getAsLong() + " to " + (next.sequence() - 1) + " may be missing: move " +
-                "the group to the first record without outputs, with 'synod group reset' of 1.0.0 or later");
+                "the group to the first record without outputs, with 'synod group reset'");
         }
         return hasPosition && mark.isEmpty() ?
             marks.write(next, 1).thenCompose(written -> remember(next.partition(), stored)) :

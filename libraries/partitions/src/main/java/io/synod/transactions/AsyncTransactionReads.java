@@ -55,8 +55,5 @@ public interface AsyncTransactionReads
      * @param range    may cover several partitions.
      * @param mostKeys at least 1.
      */
-    default CompletableFuture<List<KeyValue>> listReverse(final KeyRange range, final int mostKeys)
-    {
-        throw new UnsupportedOperationException(getClass().getName() + " does not implement listReverse");
-    }
+    CompletableFuture<List<KeyValue>> listReverse(final KeyRange range, final int mostKeys);
 }

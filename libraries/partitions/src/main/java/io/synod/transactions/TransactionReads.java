@@ -63,10 +63,7 @@ public interface TransactionReads
      * @param range    may cover several partitions.
      * @param mostKeys at least 1.
      */
-    default List<KeyValue> listReverse(final KeyRange range, final int mostKeys)
-    {
-        throw new UnsupportedOperationException(getClass().getName() + " does not implement listReverse");
-    }
+    List<KeyValue> listReverse(final KeyRange range, final int mostKeys);
 
     /**
      * Returns the keys of a range in ascending order. The stream reads 512 keys at a time, as it needs them, so consume

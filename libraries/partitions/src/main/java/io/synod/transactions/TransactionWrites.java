@@ -63,29 +63,22 @@ public interface TransactionWrites
 
     /**
      * Deletes all keys that a range has when the transaction commits. It reads nothing, so a concurrent write to the
-     * range is either deleted too or comes later. It needs release 0.2.0 or later on all members.
+     * range is either deleted too or comes later.
      *
      * @param range may cover several partitions. More than {@link PartitionedStore#MAX_KEYS_DELETED} keys in one of
      *              them abort the transaction.
      */
-    default void delete(final KeyRange range)
-    {
-        throw new UnsupportedOperationException(getClass().getName() + " does not implement delete(KeyRange)");
-    }
+    void delete(final KeyRange range);
 
     /**
      * Adds a number to a key's value when the transaction commits. Transactions that only add to a key do not conflict
      * with each other. The value is a {@code long} in decimal text, a missing key counts as 0, and sums wrap around as
-     * in Java. Any other value aborts the transaction with {@link io.synod.failure.Reason#REJECTED}. This needs release
-     * 0.2.0 or later on all members.
+     * in Java. Any other value aborts the transaction with {@link io.synod.failure.Reason#REJECTED}.
      *
      * @param key   is copied.
      * @param delta may be negative.
      */
-    default void add(final byte[] key, final long delta)
-    {
-        throw new UnsupportedOperationException(getClass().getName() + " does not implement add");
-    }
+    void add(final byte[] key, final long delta);
 
     /**
      * Adds to a key, like {@link #add(byte[], long)}.

@@ -12,7 +12,6 @@ import io.synod.StateLimit;
 import io.synod.messaging.codec.FieldReader;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -72,17 +71,6 @@ class AppenderLimitTest
         final DirectBuffer substitute = limit.authorizeTargets("a"::equals, batch, 0, batch.capacity(), audit::add);
         assertEquals(AppenderMachine.FORBIDDEN, substitute.getByte(0));
         assertTrue(audit.get(0).contains("--grant append,read=b"), audit::toString);
-        assertThrows(IllegalArgumentException.class,
-            () -> AtomicBatch.read(new FieldReader(substitute, 0, substitute.capacity())));
-    }
-
-    /** Release 0.1.0 passes every command to this decoder, and changes nothing if it throws. */
-    @Test
-    void theSubstituteIsNoBatch()
-    {
-        fill(300 << 20);
-        final DirectBuffer substitute = refusal();
-        assertNotNull(substitute);
         assertThrows(IllegalArgumentException.class,
             () -> AtomicBatch.read(new FieldReader(substitute, 0, substitute.capacity())));
     }

@@ -142,13 +142,13 @@ class TopicsTest
     /** The new partition has more records than the old one, so the end of the log does not reveal the change. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aGroupSkipsNoRecordOfAReplacedPartition(final boolean isOffsetOfRelease010) throws Exception
+    void aGroupSkipsNoRecordOfAReplacedPartition(final boolean lacksLogId) throws Exception
     {
-        final String name = "replaced-" + isOffsetOfRelease010;
+        final String name = "replaced-" + lacksLogId;
         final Topic before = topics.create(name, 2, ONE_REPLICA).get();
         send(before, 0, 8);
         consume(before, GROUP, 8);
-        if (isOffsetOfRelease010)
+        if (lacksLogId)
         {
             storeBareOffset(before, 1, before.partitionLog(1).endSequence().get());
         }
@@ -176,7 +176,7 @@ class TopicsTest
     }
 
     @Test
-    void anOffsetOfRelease010IsCheckedAgainstTheEndAndUpgradedByTheNextCommit() throws Exception
+    void anOffsetWithoutALogIdIsCheckedAgainstTheEndAndUpgradedByTheNextCommit() throws Exception
     {
         final Topic topic = topics.create("bare", 1, ONE_REPLICA).get();
         send(topic, 0, 3);
@@ -188,7 +188,7 @@ class TopicsTest
         assertEquals(List.of("2"), consume(topic, GROUP, 1));
         try (Store store = Store.on(topic.groupsLog()))
         {
-            assertEquals("4", store.get("offsets/g/0").get().orElseThrow().text(), "release 0.1.0 reads this");
+            assertEquals("4", store.get("offsets/g/0").get().orElseThrow().text());
             assertEquals(seen.get(0).logPosition(),
                 LogPosition.parse(store.get("offsets/g/0/at").get().orElseThrow().text()));
         }

@@ -101,10 +101,7 @@ public record BranchKeys(String application)
         return table() + "branch/" + id;
     }
 
-    /**
-     * The key for a branch that another application or cluster began. Under the prefix of {@link #branch}, release
-     * 0.1.0 would mistake such a branch for a finished one.
-     */
+    /** The key for a branch that another application or cluster began. */
     public String foreign(final String id)
     {
         return table() + "foreign/" + id;

@@ -89,10 +89,7 @@ public record BranchRecord(
         return !resource.isEmpty();
     }
 
-    /**
-     * Encodes the record. {@code database} is appended to the Xid field. Release 0.1.0 does not know {@code database},
-     * but keeps that field unchanged when it rewrites the record.
-     */
+    /** Encodes the record. {@code database} is appended to the Xid field. */
     public byte[] toBytes()
     {
         return String.join("\n", FORMAT, verdict.name(), state.name(), resource,

@@ -141,7 +141,7 @@ final class MachineEntry implements NamedPart
         return true;
     }
 
-    /** The timer keeps its index unless the machine forgets it, because members of release 0.3.0 keep it too. */
+    /** The timer keeps its index unless the machine forgets it. Snapshots contain the index. */
     boolean onTimerSkipped(final long logTimerId)
     {
         final boolean isForgotten = timers.has(logTimerId) && machine.onTimerSkipped(timers.idOf(logTimerId));

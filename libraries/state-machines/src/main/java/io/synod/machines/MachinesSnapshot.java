@@ -12,19 +12,18 @@ import java.util.List;
 import org.agrona.CloseHelper;
 
 import io.synod.ReplicatedStateMachine;
+import io.synod.machines.oldformats.OldMachinesSnapshot;
 
 /** The snapshot of a {@link StateMachines}: the concatenated snapshots of all its machines. */
 record MachinesSnapshot(List<MachinePart> parts, long restoredNs) implements ReplicatedStateMachine.Snapshot
 {
     /** "SYNODSM" and the version. */
-    private static final long FIRST_FORMAT = 0x53594e4f44534d01L;
-    /** The second format, which adds the time at which the cluster was restored from a backup. */
     private static final long FORMAT = 0x53594e4f44534d02L;
 
     /** Returns a snapshot without any parts, which means that all machines are unused. */
     static byte[] ofNothing()
     {
-        return ByteBuffer.allocate(Long.BYTES + Integer.BYTES).putLong(FIRST_FORMAT).putInt(0).array();
+        return ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES).putLong(FORMAT).putLong(0).putInt(0).array();
     }
 
     /**
@@ -63,11 +62,8 @@ record MachinesSnapshot(List<MachinePart> parts, long restoredNs) implements Rep
     public void writeTo(final OutputStream out) throws IOException
     {
         final DataOutputStream data = new DataOutputStream(out);
-        data.writeLong(restoredNs == 0 ? FIRST_FORMAT : FORMAT);
-        if (restoredNs != 0)
-        {
-            data.writeLong(restoredNs);
-        }
+        data.writeLong(FORMAT);
+        data.writeLong(restoredNs);
         data.writeInt(parts.size());
         for (final MachinePart part : parts)
         {
@@ -80,7 +76,7 @@ record MachinesSnapshot(List<MachinePart> parts, long restoredNs) implements Rep
     static long readHead(final DataInputStream in) throws IOException
     {
         final long format = in.readLong();
-        if (format != FORMAT && format != FIRST_FORMAT)
+        if (format != FORMAT && format != OldMachinesSnapshot.FORMAT)
         {
             throw new IOException(format >> 8 == FORMAT >> 8 ?
                 "the snapshot has format " + (format & 0xff) + ", and this release reads up to " + (FORMAT & 0xff) :

@@ -9,6 +9,6 @@
  * <dt>Advanced</dt>
  * <dd>{@link MachineLog}, {@link MachineName}, {@link MainMachine}, {@link StateMachines}</dd>
  * </dl>
- * May import: {@code io.synod}, {@code io.synod.spi} and {@code io.synod.machines.refusal}, nothing else of Synod.
+ * May import: {@code io.synod}, {@code io.synod.spi} and the packages below this one, nothing else of Synod.
  */
 package io.synod.machines;

@@ -3,7 +3,6 @@ package io.synod.store;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -72,11 +71,8 @@ public final class LeaseTable
         return log.query(Request.lease(id, after), Consistency.LINEARIZABLE, (revision, in) ->
         {
             final LeaseStatus lease = LeaseStatus.read(id, in);
-            // Skip keys already seen. A member of an earlier release ignores "after" and always sends the first page,
-            // without the flag that says whether there are more.
-            lease.keys().stream().filter(key -> after == null || Arrays.compareUnsigned(key, after) > 0)
-                .forEach(found::add);
-            hasMore[0] = !in.isAtEnd() && in.readBoolean();
+            found.addAll(lease.keys());
+            hasMore[0] = in.readBoolean();
             return lease;
         }).thenCompose(lease -> hasMore[0] ? status(id, found.get(found.size() - 1), found) :
             CompletableFuture.completedFuture(new LeaseStatus(id, lease.ttl(), lease.left(), List.copyOf(found))));

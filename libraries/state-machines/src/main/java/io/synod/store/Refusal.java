@@ -42,15 +42,6 @@ public enum Refusal
         return ordinal() + 1;
     }
 
-    /**
-     * The code for clients that predate this refusal. If it differs from {@link #code}, the response carries both: this
-     * one first, and the real code after the error message.
-     */
-    int oldCode()
-    {
-        return this == NO_SPACE ? LIMIT.code() : code();
-    }
-
     static Refusal of(final int code)
     {
         if (code < 1 || code > ALL.length)

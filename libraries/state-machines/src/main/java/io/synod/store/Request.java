@@ -29,7 +29,7 @@ final class Request
     /** A member reports its heap limit. */
     static final int LIMIT = 22;
 
-    /** Allows longer values than earlier releases accept. */
+    /** Raises the limit of a value's length. */
     static final int ALLOW_VALUES = 23;
 
     /** Is run instead of a request that the client's credentials do not allow, and returns the refusal. */
@@ -68,10 +68,7 @@ final class Request
         return out.toBytes();
     }
 
-    /**
-     * Asks for a lease, and for those of its keys that follow the key {@code after}; null starts at the first key.
-     * Members of older releases ignore {@code after}, and send the first keys again.
-     */
+    /** Asks for a lease, and for those of its keys that follow the key {@code after}; null starts at the first key. */
     static byte[] lease(final long id, final byte[] after)
     {
         return after == null ? of(LEASE, id) : begin(LEASE).writeLong(id).writeBytes(after).toBytes();

@@ -388,9 +388,6 @@ public final class Store implements AutoCloseable
     /**
      * Raises the limit of values to {@link #MAX_LONG_VALUE_LENGTH}, permanently. The option {@code
      * limits.maxCommandLength} of the members must allow commands of that length.
-     * <p>
-     * Call it only when all members and clients run a release with this method. An older member would refuse a value
-     * that the others accept, and then stop. An older client cannot read such values.
      */
     public CompletableFuture<Void> allowLongValues()
     {
@@ -416,8 +413,7 @@ public final class Store implements AutoCloseable
     }
 
     /**
-     * Replaces the user data that {@link #users} reads. Call it only when all members run a release with this method.
-     * An older member would refuse the command that the others accept, and then stop.
+     * Replaces the user data that {@link #users} reads.
      *
      * @param next at most {@link #MAX_VALUE_LENGTH} bytes. The first 8 are a big-endian version: one more than the
      *             current one, or 1 if there is none.

@@ -18,6 +18,7 @@ import io.synod.SynodException;
 import io.synod.UnknownOutcomeException;
 import io.synod.failure.Reason;
 import io.synod.machines.refusal.NoMachine;
+import io.synod.machines.upgrade.TrailingRefusal;
 import io.synod.support.Causes;
 
 /** Sends requests to the store, and decodes the responses. */
@@ -199,7 +200,7 @@ final class StoreLog
             if (code != 0)
             {
                 final String text = in.readText();
-                throw new StoreException(Refusal.of(in.isAtEnd() ? code : in.readByte()), revision, text);
+                throw new StoreException(Refusal.of(TrailingRefusal.codeOf(code, in)), revision, text);
             }
 
             lastRevision.accumulateAndGet(revision, Math::max);

@@ -148,13 +148,9 @@ public final class StoreMachine implements ReplicatedStateMachine
     private void refuse(final Refusal refusal, final long revision, final String why)
     {
         answer.clear();
-        answer.writeByte(refusal.oldCode());
+        answer.writeByte(refusal.code());
         answer.writeLong(revision);
         answer.writeText(why);
-        if (refusal.oldCode() != refusal.code())
-        {
-            answer.writeByte(refusal.code());
-        }
     }
 
     private void run(final MessageReader in, final Command command)

@@ -28,7 +28,7 @@
  * {@link Put}, {@link Read}, {@link ReadResult}, {@link Refusal}, {@link StoreCapacity}, {@link StoreKind},
  * {@link StoreStatus}</dd>
  * </dl>
- * May import: {@code io.synod}, {@code io.synod.machines.refusal} and {@code io.synod.store.engine}, nothing else of
- * Synod.
+ * May import: {@code io.synod}, {@code io.synod.machines.refusal}, {@code io.synod.machines.upgrade} and
+ * {@code io.synod.store.engine}, nothing else of Synod.
  */
 package io.synod.store;

@@ -7,7 +7,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.ReplicatedStateMachine.Query;
 import io.synod.ReplicatedStateMachine.Reply;
-import io.synod.tree.upgrade.CopyVersion;
+import io.synod.machines.upgrade.CopyVersion;
 
 /**
  * Answers the queries of processes that copy the tree. A member keeps no state for these processes: each query reports

@@ -36,7 +36,7 @@ class BranchRecordTest
         }
     }
 
-    /** Release 0.1.0 requires the format 1 and these seven fields, and copies the fifth as it is. */
+    /** Format 1 has these seven fields. */
     @Test
     void keepsTheReleasedFormat()
     {

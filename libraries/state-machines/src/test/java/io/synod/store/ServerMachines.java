@@ -160,7 +160,7 @@ final class ServerMachines implements ReplicatedStateMachine.Timers
 
     static boolean isRejected(final byte[] storeReply)
     {
-        return storeReply.length > 0 && storeReply[0] == Refusal.MALFORMED.oldCode();
+        return storeReply.length > 0 && storeReply[0] == Refusal.MALFORMED.code();
     }
 
     /** Scripts for the tree. */

@@ -214,7 +214,7 @@ class StoreMachineTest
         }
     }
 
-    /** Members of earlier releases refuse long values, and a log is read again by later ones. */
+    /** A replay must refuse the values that were refused before. */
     @Test
     void longValuesCountOnlyBehindTheCommandThatAllowsThem() throws Exception
     {
@@ -235,6 +235,5 @@ class StoreMachineTest
 
         assertEquals(List.of(-1, value.length, -1, value.length), Stream.of("early", "long", "longer", "again")
             .map(key -> lengthOf(restored, key)).toList());
-        assertEquals(3, written.toByteArray()[0], "earlier releases refuse this snapshot");
     }
 }

@@ -162,7 +162,7 @@ final class ClusterBackup implements AutoCloseable
         // A log that ends after the cut may store positions beyond the ends of the others.
         final boolean needsCut = hasTransactions || copied.stream().anyMatch(log -> Messaging.hasOutbox(log.options()));
         final boolean isConsistent = torn.isEmpty() && !(needsCut && isCutBroken);
-        // A complete backup has no warnings, so that its manifest has the format that release 0.1.0 reads.
+        // A warning in the manifest would make the backup incomplete.
         return isConsistent && missing.isEmpty() && !mayBeStale ? new BackupSet(writtenMs, listed) : new BackupSet(
             writtenMs, listed, isConsistent ? BackupSet.Cut.CONSISTENT : BackupSet.Cut.NONE, missing, warnings);
     }

@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 import io.synod.failure.Reason;
 import io.synod.protocol.MemberSet;
@@ -24,8 +23,6 @@ record SourceState(Map<Integer, MemberStatus> statuses, boolean hasLeader, long 
 {
     /** The lag, in slots, above which a follower is tried last, because it would keep the backup waiting. */
     private static final long MAX_LAG = 4096;
-    /** The earliest releases do not report their name. */
-    private static final Pattern BEFORE_HOLDS = Pattern.compile("(0[.][012][.].*)?");
 
     static Optional<MemberStatus> leaderIn(final Map<Integer, MemberStatus> statuses)
     {
@@ -60,12 +57,6 @@ record SourceState(Map<Integer, MemberStatus> statuses, boolean hasLeader, long 
         final long recent = leastSlot() - (hasLeader ? MAX_LAG : 0);
         return statuses.keySet().stream().sorted(Comparator.comparingInt(
             id -> leads(statuses.get(id)) ? 1 : statuses.get(id).decidedThrough >= recent ? 0 : 2)).toList();
-    }
-
-    /** The {@link #candidates} that can hold the log. A member before 0.3.0 would start a copy instead. */
-    List<Integer> holders()
-    {
-        return candidates().stream().filter(id -> !BEFORE_HOLDS.matcher(statuses.get(id).release).matches()).toList();
     }
 
     boolean isDropped()

@@ -38,10 +38,7 @@ final class SourceSurvey
     private final BooleanSupplier isStopped;
     private final Map<Integer, SourceState> states = new ConcurrentHashMap<>();
 
-    /**
-     * If {@code readsEnds} is true, the survey also asks each leader for the end of its log. Only members of release
-     * 0.1.0 or later can answer that.
-     */
+    /** If {@code readsEnds} is true, the survey also asks each leader for the end of its log. */
     SourceSurvey(final long timeoutNs, final boolean readsEnds, final BooleanSupplier isStopped)
     {
         this.timeoutNs = timeoutNs;

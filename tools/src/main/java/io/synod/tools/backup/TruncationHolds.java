@@ -65,7 +65,7 @@ final class TruncationHolds implements AutoCloseable
     /** Holds the {@linkplain #select selected} logs. Returns once all holds are confirmed, or at the timeout. */
     void take(final List<SourceLog> logs, final SourceSurvey survey) throws InterruptedException
     {
-        select(logs, survey::stateOf).forEach(log -> request(log, survey.stateOf(log).holders()));
+        select(logs, survey::stateOf).forEach(log -> request(log, survey.stateOf(log).candidates()));
         final BooleanSupplier timeout = survey.timeout();
         while (!poll() && !timeout.getAsBoolean())
         {

@@ -95,11 +95,6 @@ final class AppendRun implements AckHandler
         this.diagnosis = diagnosis;
     }
 
-    int run()
-    {
-        return run(PLAIN);
-    }
-
     int run(final Offer how)
     {
         offer = how;

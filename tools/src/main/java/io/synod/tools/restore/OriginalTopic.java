@@ -187,7 +187,7 @@ final class OriginalTopic
             if (System.nanoTime() - startNs > tool.timeoutNs())
             {
                 throw new IOException("not all replicas of " + open.get().name() + " have confirmed that they accept " +
-                    "no more records: their members must be running, with release 1.0.0 or later");
+                    "no more records: their members must be running");
             }
             Thread.sleep(RETRY_MS);
         }

@@ -179,7 +179,8 @@ public final class RestoreCommand extends ToolCommand
             set.namedLogs().stream().anyMatch(log -> AtomicAppender.isTarget(log.options())))
         {
             printError("warning: a transform stops if its appender is missing, or has lost all batches of an input " +
-                "partition. One from before 1.0.0 skips input. Move its group back with 'synod group reset'");
+                "partition. If it has never recorded a position there, it skips input instead. Move its group back " +
+                "with 'synod group reset'");
         }
     }
 

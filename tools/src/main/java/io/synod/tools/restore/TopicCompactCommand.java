@@ -50,7 +50,7 @@ import io.synod.transport.keys.Party.Right;
         "",
         "Exit codes: 0 the topic is compacted; 1 it is in use, or a step has failed; 2 usage error or a missing " +
             "right; 3 the cluster does not respond; 5 it is compacted, but lacks records that arrived while " +
-            "release 0.3.0 dropped it."
+            "an earlier run dropped it."
     })
 public final class TopicCompactCommand extends LogsTool
 {
@@ -235,7 +235,7 @@ public final class TopicCompactCommand extends LogsTool
         return Exit.OK;
     }
 
-    /** Release 0.3.0 did not seal the topic, and may have begun this conversion. */
+    /** The directory may be from a conversion that did not seal the topic. */
     private int reportLateRecords()
     {
         return files.lateRecords().map(file -> printError("a producer has appended records while the topic was " +

@@ -11,7 +11,7 @@ import io.synod.topics.format.TopicLogs;
 final class BatchesOption
 {
     @Option(names = "--batches", paramLabel = "true|false", arity = "1", description = "Whether producers may store " +
-        "batches of records, which can be compressed. All members and consumers then need release 0.3.0 or later.")
+        "batches of records, which can be compressed.")
     private Boolean isOn;
 
     boolean isEmpty()

@@ -99,7 +99,7 @@ final class TopicAlterCommand extends TopicCommand.OneTopic
             return;
         }
         out().println("topic " + name + ": partitions " + before + " -> " + after);
-        out().println("Open producers and consumers use them within 5 seconds; restart clients of release 0.1.0. " +
+        out().println("Open producers and consumers use them within 5 seconds. " +
             "Most keys now go to another partition, so their new records may be consumed before their old ones.");
     }
 }

@@ -96,20 +96,6 @@ final class SourceLogTest
         assertEquals(List.of(2, 1, 0), new LogCopier(2, 2, null, null).sources(7, state));
     }
 
-    @Test
-    void aMemberThatWouldMistakeAHoldForACopyGetsNone()
-    {
-        final Map<Integer, MemberStatus> statuses = new TreeMap<>();
-        for (final String release : List.of("", "0.0.3", "0.2.0-SNAPSHOT", "0.3.0-SNAPSHOT", "1.0.0", "10.1.0"))
-        {
-            final MemberStatus status = status(Role.FOLLOWER, 5, 5);
-            status.release = release;
-            statuses.put(statuses.size(), status);
-        }
-
-        assertEquals(List.of(3, 4, 5), new SourceState(statuses, true, 0, null).holders());
-    }
-
     /** Returns the ids of the logs that get a hold. The id of each log is its index, and also its length. */
     private static List<Integer> held(final List<LogOptions> options)
     {

@@ -196,7 +196,7 @@ final class TopicCompactTest
     }
 
     @Test
-    void aTopicThatIsCreatedMeanwhileIsNoResultAndLateRecordsOfTheLastReleaseAreReported() throws Exception
+    void aTopicThatIsCreatedMeanwhileIsNoResultAndLateRecordsAreReported() throws Exception
     {
         member.topics.create("late", 1).get();
         member.append("late/0", TopicFixture.record("a", "early"));

@@ -86,8 +86,8 @@ final class ExportCommand extends ToolCommand implements Callable<Integer>
             out().println("synod etcd export: " + Files.size(file) + " bytes in " + file);
             out().flush();
             return lockedOut.isEmpty() ? Exit.OK : printError("warning: etcd cannot verify the passwords of " +
-                lockedOut + ", which were set by Synod 0.0.3 or have more than 72 bytes. Set them again with " +
-                "'etcdctl user passwd', then repeat the export", Exit.OK);
+                lockedOut + ", which are not stored as bcrypt hashes. Set them again, with at most 72 bytes, " +
+                "using 'etcdctl user passwd', then repeat the export", Exit.OK);
         }
         catch (final IOException ex)
         {

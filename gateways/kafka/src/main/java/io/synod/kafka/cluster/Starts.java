@@ -80,7 +80,7 @@ public final class Starts
         final CompletableFuture<Long> start = known.compute(question,
             (unused, old) -> old == null || isOutdated(old) ? read(log, from, isMarked ? LOOKAHEAD_BYTES : 0) : old)
             .thenApply(LeadingParts::start);
-        // Only release 0.3.0 has stored large records without the mark. All other partitions need no answer.
+        // Large records without the mark are rare, so such a partition does not wait long for an answer.
         return isMarked ? start : start.orTimeout(UNMARKED_SECONDS, TimeUnit.SECONDS).exceptionally(ex -> from);
     }
 

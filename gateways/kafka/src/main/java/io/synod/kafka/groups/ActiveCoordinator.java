@@ -73,7 +73,7 @@ final class ActiveCoordinator
         if (transactions.isInUse())
         {
             table.all().forEach(holds::inherit);
-            // Release 0.3.0 has not protected the store.
+            // A store can have transactions without being protected yet.
             repeatAsync(Duration.ofSeconds(1), transactions::protectStore);
         }
         repeatAsync(GroupHolds.RELEASE_INTERVAL, holds::releaseUnneeded);

@@ -59,7 +59,7 @@ final class GroupFormat
         in.readAll(from -> readMember(from, nowNs)).forEach(group.roster::add);
         group.restore(in.readOneOf(List.of(Group.State.values())), in.readText(),
             new Group.Generation(in.readInt(), in.readText(), in.readText()), nowNs);
-        // Release 0.2.0 has written none of the following fields.
+        // A stored group may lack the following fields.
         final Iterator<Member> members = group.roster.all().iterator();
         if (in.hasMore())
         {

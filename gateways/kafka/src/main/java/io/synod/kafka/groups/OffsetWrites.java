@@ -96,7 +96,7 @@ record OffsetWrites(TopicStores stores, Term term)
                 {
                     term.context.warn("the offsets of a Kafka transaction were not stored, because native consumers " +
                         "have taken over the group '" + keys.group() + "' of the topic '" + found.get().name + "'. " +
-                        "They receive that transaction's input again. Consumers of 1.0.0 and later wait instead");
+                        "They receive that transaction's input again");
                 }
             }));
     }

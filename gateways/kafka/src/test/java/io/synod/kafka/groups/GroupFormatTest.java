@@ -12,14 +12,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 class GroupFormatTest
 {
-    /** A group with one member, as release 0.2.0 has written it. */
+    /** A group with one member, stored without the optional fields. */
     private static final byte[] RELEASED = HexFormat.of().parseHex(
         "010700000062696c6c696e6701000000060000006f726465727301000000030000006d2d31010000000500000072616e6765" +
         "0100000001000400000073686f70090000002f31302e302e302e31c8af0000e093040001000000060000006f726465727300" +
         "0000000208000000636f6e73756d6572010000000500000072616e6765030000006d2d31");
 
     @Test
-    void readsAGroupOfTheLastReleaseAndOnlyAppendsToIt()
+    void readsAGroupWithoutOptionalFieldsAndOnlyAppendsToIt()
     {
         final Group group = GroupFormat.decode(RELEASED, 0);
         final Member member = group.roster.find("m-1").orElseThrow();

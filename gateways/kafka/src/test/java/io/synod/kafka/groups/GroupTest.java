@@ -228,7 +228,7 @@ class GroupTest
             "AQEAAABnAQAAAAEAAAB0AgAAAAEAAABhAQAAAAUAAAByYW5nZQUAAAByYW5nZQAGAAAAY2xpZW50BQAAAC9ob3N0ECcA" +
             "AGDqAAABAAAAAQAAAHQBAAAAAQEAAABiAQAAAAUAAAByYW5nZQUAAAByYW5nZQEIAAAAaW5zdGFuY2UGAAAAY2xpZW50" +
             "BQAAAC9ob3N0ECcAAGDqAAABAAAAAQAAAHQBAAAAAgMIAAAAY29uc3VtZXICAAAABQAAAHJhbmdlAQAAAGE=");
-        assertArrayEquals(released, Arrays.copyOf(stored, released.length), "0.2.0 reads only these bytes");
+        assertArrayEquals(released, Arrays.copyOf(stored, released.length), "the optional fields come last");
         assertArrayEquals(stored, GroupFormat.encode(GroupFormat.decode(stored, 0)));
         assertTrue(stored.length <= group.bytes());
         for (int length = 0; length < released.length; length++)

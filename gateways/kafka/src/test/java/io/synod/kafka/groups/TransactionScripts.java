@@ -209,7 +209,7 @@ public final class TransactionScripts
             .thenAccept(key -> assertEquals(expected, key.isPresent()));
     }
 
-    /** The second term finds a store that release 0.3.0 has written. */
+    /** The second term finds a store with transactions that is not protected. */
     private Step protectedStore()
     {
         final Step isProtected = act(() -> assertTrue(ReservedProperties.hasDecisions(topic.storeOptions)));

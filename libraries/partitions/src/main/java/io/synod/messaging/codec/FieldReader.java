@@ -83,7 +83,7 @@ public final class FieldReader extends BoundedReader
         readAll(in -> map.put(key.apply(in), value.apply(in)));
     }
 
-    /** Returns whether there are more fields, which an earlier release may not have written. */
+    /** Returns whether there are more fields. Optional fields come last. */
     public boolean hasMore()
     {
         return !isAtEnd();

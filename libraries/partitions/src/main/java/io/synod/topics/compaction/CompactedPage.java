@@ -70,7 +70,7 @@ public record CompactedPage(
             .toBytes();
     }
 
-    /** Like {@link #query}, with the records of open and aborted transactions. Release 0.3.0 ignores that flag. */
+    /** Like {@link #query}, with the records of open and aborted transactions. */
     static byte[] uncommittedQuery(final long fromSequence, final int fromByte, final int maxBytes)
     {
         return new FieldWriter().writeByte(QUERY).writeLong(fromSequence).writeInt(fromByte).writeInt(maxBytes)

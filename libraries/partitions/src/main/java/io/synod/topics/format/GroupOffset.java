@@ -6,7 +6,7 @@ import io.synod.LogPosition;
 /**
  * Where a consumer continues in a partition: a {@link LogPosition}, or the oldest retained record.
  *
- * @param logId      the partition's log, or {@link LogPosition#UNKNOWN_LOG} if release 0.1.0 has stored the offset.
+ * @param logId      the partition's log, or {@link LogPosition#UNKNOWN_LOG} if the offset was stored without it.
  * @param sequence   the next record, or {@link GroupKeys#BEGINNING}.
  * @param timeNs     the time of the record before it, or {@link LogPosition#UNKNOWN_TIME}.
  * @param mayBeAhead whether the application chose this sequence as a start. It may then lie beyond the end of the
@@ -16,7 +16,7 @@ import io.synod.LogPosition;
 public record GroupOffset(int logId, long sequence, long timeNs, boolean mayBeAhead, long cleanThrough)
 {
     /**
-     * The log id that is stored to invalidate an offset of release 0.1.0 when the offset's partition is lost. It is the
+     * The log id that is stored to invalidate an offset without a log id when the offset's partition is lost. It is the
      * id of the main log, so it matches no partition.
      */
     public static final int LOST_LOG = 0;

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /**
  * The header on each record of a producer whose application numbers its records. It has three decimal numbers,
- * separated by slashes. It is text, so that release 0.1.0 can read the record.
+ * separated by slashes.
  *
  * @param number the number that the application gave this record.
  * @param partitions the number of partitions among which the producer divides its records.

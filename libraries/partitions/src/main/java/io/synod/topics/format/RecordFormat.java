@@ -26,7 +26,7 @@ import io.synod.support.BoundedReader;
  * int32  number of headers; then for each its name in UTF-8, and its value, each after an int32 length (-1 for null)
  *        the value, up to the end of the command
  * </pre>
- * A record has version 1, which release 0.1.0 reads, unless it has a flag, a repeated header, or a header whose value
+ * A record has version 1 unless it has a flag, a repeated header, or a header whose value
  * is null or not UTF-8. So each record has exactly one encoding.
  * <p>
  * The arrays are not copied. The key and the value are null if the record has none, and the headers are in the order in

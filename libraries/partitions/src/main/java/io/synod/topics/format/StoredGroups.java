@@ -130,7 +130,7 @@ public final class StoredGroups
 
     /**
      * The errors of a group in a partition. Ignores a stored failure if its record lies before the offset, because
-     * release 0.1.0 moves an offset without clearing the failure.
+     * an offset can be moved without clearing the failure.
      */
     private PartitionErrors errorsOf(final Entry entry)
     {

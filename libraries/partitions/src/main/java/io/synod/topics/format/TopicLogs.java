@@ -212,7 +212,7 @@ public record TopicLogs(String topic)
             .map(Boolean::parseBoolean).orElse(storesBatchesByDefault(options));
     }
 
-    /** True for the topics of gateways since release 0.3.0, which alone have a random id. */
+    /** True for the topics to which a Kafka gateway has given a random id. */
     public static boolean storesBatchesByDefault(final LogOptions options)
     {
         return hasPlainCommands(options) && options.property(KAFKA_ID).isPresent();

@@ -180,7 +180,7 @@ public record StoredTransaction(
             .writeAll(offsets, (each, out) -> out.writeText(each.key.groupId).writeText(each.key.topic)
             .writeInt(each.key.partition).writeLong(each.offset).writeInt(each.clientEpoch).writeInt(each.leaderEpoch)
             .writeText(each.metadata));
-        // Release 0.3.0 has no ranks.
+        // The ranks are optional.
         if (offsets.stream().anyMatch(each -> each.rank != 0))
         {
             fields.writeBoolean(true);

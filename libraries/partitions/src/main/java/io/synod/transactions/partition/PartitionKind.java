@@ -30,8 +30,8 @@ public final class PartitionKind implements MachineKind
     }
 
     /**
-     * Reads the history property, and uses the default if it is invalid. Release 0.1.0 does not validate the property,
-     * so an invalid value must not stop a replica.
+     * Reads the history property, and uses the default if it is invalid. An existing log may have an invalid value,
+     * which must not stop a replica.
      */
     private static Duration historyOf(final LogOptions options)
     {

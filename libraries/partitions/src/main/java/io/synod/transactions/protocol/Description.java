@@ -14,10 +14,8 @@ import io.synod.support.FieldWriter;
  * @param next        the partition that starts at the span's limit, or {@link Wire#NOBODY}.
  * @param splitTarget the partition to which it is moving keys, or {@link Wire#NOBODY}.
  * @param open        the oldest transactions that hold locks here.
- * @param isUnused true if the partition owns no keys, and has not accepted a split's offer of keys. Always false in a
- *     reply from release 0.1.0, which lacks this field.
- * @param isMoving whether the split's target has accepted, so that the split cannot be cancelled. Always false in a
- *     reply from release 0.1.0.
+ * @param isUnused true if the partition owns no keys, and has not accepted a split's offer of keys.
+ * @param isMoving whether the split's target has accepted, so that the split cannot be cancelled.
  */
 public record Description(
     Span span, int next, int splitTarget, long keys, long bytes, List<Open> open, boolean isUnused, boolean isMoving)
@@ -47,7 +45,7 @@ public record Description(
     public static Description read(final FieldReader in)
     {
         return new Description(in.readAll(Span::read).stream().findFirst().orElse(null),
-            in.readInt(), in.readInt(), in.readLong(), in.readLong(), in.readAll(Open::read),
-            in.hasMore() && in.readBoolean(), in.hasMore() && in.readBoolean());
+            in.readInt(), in.readInt(), in.readLong(), in.readLong(), in.readAll(Open::read), in.readBoolean(),
+            in.readBoolean());
     }
 }

@@ -9,7 +9,7 @@ import io.synod.support.FieldWriter;
 
 /**
  * What a transaction has read from one partition, and what it changes there. A part without range deletes or adds is
- * encoded in the format of release 0.1.0.
+ * encoded without {@link Wire#EXTENDED}.
  *
  * @param clears the ranges to delete. They are applied first, then the adds, and then the writes.
  */

@@ -27,7 +27,7 @@ public final class Wire
      * command removes them all.
      */
     public static final int MAX_KEYS_CLEARED = 100_000;
-    /** Written in place of a list's length, to introduce fields that release 0.1.0 cannot read. */
+    /** Written in place of a list's length, to introduce range deletes and adds. */
     public static final int EXTENDED = -1;
 
     /** Command: id, ticket, ids whose outcomes the client has seen, parts. The first part is the coordinator's. */

@@ -32,7 +32,7 @@ class RecordFormatTest
     private final Random random = new Random(SEED);
 
     @Test
-    void theRecordsOfRelease010AreReadAndWrittenAlike() throws IOException
+    void storedRecordsOfVersion1AreReadAndWrittenAlike() throws IOException
     {
         final List<String> lines;
         try (InputStream in = getClass().getResourceAsStream("/released/records-0.1.0.txt"))
@@ -56,9 +56,8 @@ class RecordFormatTest
         }
     }
 
-    /** Release 0.1.0 rejects a command whose first byte is not 1. */
     @Test
-    void eachFeatureThatRelease010LacksNeedsVersion2()
+    void flagsAndUnusualHeadersNeedVersion2()
     {
         final byte[] v = {'v'};
         final String noKey = "ffffffff";

@@ -106,7 +106,7 @@ class TransactionFormatsTest
     }
 
     @Test
-    void ranksFollowTheFieldsThatRelease030Reads()
+    void ranksFollowAllOtherFields()
     {
         for (int run = 0; run < RUNS; run++)
         {

@@ -12,24 +12,19 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.synod.ReplicatedStateMachine;
+import io.synod.machines.oldformats.OldStoreSnapshot;
 
 /**
  * A frozen view of a {@link Keyspace} at one revision, which writes itself as a snapshot. The layout is:
  * <pre>
  *   format, head, leases, the keys as of just before the oldest retained change, all retained changes
  * </pre>
- * The lowest format that can represent the state is written, because older releases refuse newer formats. Format 2,
- * needed after a restore from a backup, adds the revision that the restore jumped to and each lease's renewable flag.
- * Format 3 adds the value length limit, once long values are allowed. Format 4 adds the gateways' user accounts, if
- * there are any. Format 5 adds lease owners, once they are recorded.
+ * The format is 5 if the store records the owners of leases, and otherwise 4, which has no field for them.
  */
 public final class KeyspaceView implements ReplicatedStateMachine.Snapshot
 {
-    private static final int FIRST_FORMAT = 1;
-    private static final int RESTORED_FORMAT = 2;
-    private static final int LONG_VALUES_FORMAT = 3;
-    private static final int USERS_FORMAT = 4;
-    private static final int FORMAT = 5;
+    private static final int FORMAT = 4;
+    private static final int OWNERS_FORMAT = 5;
     private static final long FIRST_REVISION = 1;
     private static final int END = -1;
 
@@ -44,11 +39,6 @@ public final class KeyspaceView implements ReplicatedStateMachine.Snapshot
         int longestValue,
         boolean hasOwners)
     {
-        int format(final boolean hasUsers)
-        {
-            return hasOwners ? FORMAT : hasUsers ? USERS_FORMAT : longestValue > 0 ? LONG_VALUES_FORMAT :
-                firstRevision == FIRST_REVISION ? FIRST_FORMAT : RESTORED_FORMAT;
-        }
     }
 
     /** A lease without its keys. Each key records its lease. */
@@ -89,30 +79,19 @@ public final class KeyspaceView implements ReplicatedStateMachine.Snapshot
     public void writeTo(final OutputStream to) throws IOException
     {
         final DataOutputStream out = new DataOutputStream(to);
-        final int format = head.format(users.length > 0);
-        final boolean isRestored = format >= RESTORED_FORMAT;
-        out.writeByte(format);
+        out.writeByte(head.hasOwners() ? OWNERS_FORMAT : FORMAT);
         out.writeLong(head.revision());
         out.writeLong(head.oldest());
         out.writeLong(head.mostHistoryBytes());
         out.writeLong(head.replicatedNs());
         out.writeLong(head.leaseNs());
-        if (isRestored)
-        {
-            out.writeLong(head.firstRevision());
-        }
-        if (format >= LONG_VALUES_FORMAT)
-        {
-            out.writeInt(head.longestValue());
-        }
-        if (format >= USERS_FORMAT)
-        {
-            write(out, users);
-        }
+        out.writeLong(head.firstRevision());
+        out.writeInt(head.longestValue());
+        write(out, users);
         out.writeInt(leases.size());
         for (final LeaseState lease : leases)
         {
-            writeLease(out, lease, format);
+            writeLease(out, lease);
         }
         try
         {
@@ -132,17 +111,13 @@ public final class KeyspaceView implements ReplicatedStateMachine.Snapshot
         out.flush();
     }
 
-    private static void writeLease(final DataOutputStream out, final LeaseState lease, final int format)
-        throws IOException
+    private void writeLease(final DataOutputStream out, final LeaseState lease) throws IOException
     {
         out.writeLong(lease.id());
         out.writeLong(lease.ttlNs());
         out.writeLong(lease.deadlineNs());
-        if (format >= RESTORED_FORMAT)
-        {
-            out.writeBoolean(lease.isRenewable());
-        }
-        if (format == FORMAT)
+        out.writeBoolean(lease.isRenewable());
+        if (head.hasOwners())
         {
             write(out, lease.owner() == null ? null : lease.owner().getBytes(StandardCharsets.UTF_8));
         }
@@ -195,27 +170,32 @@ public final class KeyspaceView implements ReplicatedStateMachine.Snapshot
     {
         final DataInputStream in = new DataInputStream(from);
         final int format = in.readByte();
-        if (format < FIRST_FORMAT || format > FORMAT)
+        final boolean isOld = OldStoreSnapshot.isOld(format);
+        if (!isOld && format != FORMAT && format != OWNERS_FORMAT)
         {
             throw new IOException("the snapshot of the store has format " + format + ", and this release reads up to " +
-                FORMAT + ": start a newer release");
+                OWNERS_FORMAT + ": start a newer release");
         }
-        final boolean isRestored = format >= RESTORED_FORMAT;
+        readHeadAndLeases(keyspace, isOld ? new DataInputStream(OldStoreSnapshot.convertHead(format, in)) : in, format);
+        readKeys(keyspace, in);
+        keyspace.compact(keyspace.oldest());
+    }
+
+    private static void readHeadAndLeases(final Keyspace keyspace, final DataInputStream in, final int format)
+        throws IOException
+    {
+        final boolean hasOwners = format == OWNERS_FORMAT;
         keyspace.clear(new Head(in.readLong(), in.readLong(), in.readLong(), in.readLong(), in.readLong(),
-            isRestored ? in.readLong() : FIRST_REVISION, format >= LONG_VALUES_FORMAT ? in.readInt() : 0,
-            format == FORMAT));
-        final byte[] users = format >= USERS_FORMAT ? readBytes(in) : new byte[0];
+            in.readLong(), in.readInt(), hasOwners));
+        final byte[] users = readBytes(in);
         require(users != null && (users.length == 0 || users.length >= Long.BYTES), "the users have no version");
         keyspace.restoreUsers(users);
         for (int left = in.readInt(); left > 0; left--)
         {
-            final Lease lease = keyspace.leases().add(
-                in.readLong(), in.readLong(), in.readLong(), !isRestored || in.readBoolean());
-            final byte[] owner = format == FORMAT ? readBytes(in) : null;
+            final Lease lease = keyspace.leases().add(in.readLong(), in.readLong(), in.readLong(), in.readBoolean());
+            final byte[] owner = hasOwners ? readBytes(in) : null;
             lease.owner(owner == null ? null : new String(owner, StandardCharsets.UTF_8));
         }
-        readKeys(keyspace, in);
-        keyspace.compact(keyspace.oldest());
     }
 
     private static void readKeys(final Keyspace keyspace, final DataInputStream in) throws IOException

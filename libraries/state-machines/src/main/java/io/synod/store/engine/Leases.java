@@ -16,10 +16,7 @@ public final class Leases
         new TreeSet<>(Comparator.<Lease>comparingLong(lease -> lease.deadlineNs).thenComparingLong(Lease::id));
     private boolean hasOwners;
 
-    /**
-     * Whether the store records which client owns each lease. Once this is true, releases before 0.1.0 cannot read the
-     * store's log or snapshots.
-     */
+    /** Whether the store records which client owns each lease. The first command of a tenant turns this on. */
     public boolean hasOwners()
     {
         return hasOwners;

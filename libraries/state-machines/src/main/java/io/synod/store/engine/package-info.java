@@ -9,7 +9,7 @@
  *   Leases   --&gt; Lease       deadlines by the lease clock, and the keys that end with them
  * </pre>
  *
- * May import: Agrona, and {@code io.synod}.
+ * May import: Agrona, {@code io.synod} and {@code io.synod.machines.oldformats}.
  */
 @Internal
 package io.synod.store.engine;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * What only gateways of 1.1.0 need from the tree.
+ * Reads the snapshots that only earlier releases wrote.
  * <p>
  * May import: nothing of Synod.
  */
 @Internal
-package io.synod.tree.upgrade;
+package io.synod.machines.oldformats;
 
 import io.synod.annotation.Internal;
