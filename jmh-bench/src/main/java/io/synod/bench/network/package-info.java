@@ -2,7 +2,7 @@
 
 /**
  * An emulated wide-area network, and the processes that {@code synod bench network} runs in it. The processes use only
- * the API of release 0.0.3, so that they also run with that release first on the class path.
+ * the API of the last release, so that they also run with that release first on the class path.
  *
  * <p>May import {@code load} and {@code system}.
  */

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 
 import picocli.CommandLine.Option;
@@ -24,9 +23,6 @@ final class BenchOptions extends ClusterOptions
     private static final int LATER_LOAD_DIVISOR = 3;
     private static final int ROUNDS = 10;
     private static final int ROUNDS_OF_NEW_CLUSTERS = 3;
-    private static final Set<String> SYNOD_BASED = Set.of(
-        "synod", "embedded", "conditional", "store", "topic", "numbered-topic", "gateway", "zookeeper-gateway",
-        "kafka-gateway");
 
     @Option(
         names = "--against", split = ",", paramLabel = "NAME",
@@ -139,11 +135,6 @@ final class BenchOptions extends ClusterOptions
         return profile.isTuned() ? tunedJvmOptions() : plainJvmOptions();
     }
 
-    static boolean isSynod(final String contender)
-    {
-        return SYNOD_BASED.contains(contender);
-    }
-
     /**
      * Returns the settings that apply to a contender, which is one of the compared systems. A setting with the prefix
      * {@code bench.} applies to all contenders. A setting prefixed with a contender's name applies only to that
@@ -155,10 +146,10 @@ final class BenchOptions extends ClusterOptions
         applicable.keySet().removeIf(name ->
         {
             final String owner = Stream
-                .concat(against.stream(), Stream.of(Targets.RIVAL, Targets.EMBEDDED_RIVAL, "kafka", "nats"))
+                .concat(against.stream(), Stream.of(Build.RIVAL, Build.EMBEDDED_RIVAL, "kafka", "nats"))
                 .filter(each -> name.startsWith(each + ".")).findFirst().orElse("synod");
             return !name.startsWith("bench.") &&
-                !("synod".equals(owner) ? isSynod(contender) : owner.equals(contender));
+                !("synod".equals(owner) ? Build.isSynod(contender) : owner.equals(contender));
         });
         return applicable;
     }

@@ -3,6 +3,7 @@ package io.synod.bench.run;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -21,10 +22,23 @@ import io.synod.testkit.JavaProcess;
  */
 record Build(String name, Contender contender, String classPath, String flagsFile)
 {
+    static final String RIVAL = "aeron-cluster";
+    static final String EMBEDDED_RIVAL = "jgroups";
+    /** The name of the baseline that uses plain Aeron, without a consensus protocol or a disk. */
+    static final String BARE = "aeron";
+
+    private static final Set<String> SYNOD_BASED = Set.of(
+        "synod", "embedded", "conditional", "store", "topic", "numbered-topic", "gateway", "zookeeper-gateway",
+        "kafka-gateway");
     private static final Pattern VERSIONED = Pattern.compile("(.*)-(\\d+\\..*)");
     private static final Map<String, String> TITLES = Map.of("synod", "Synod", "kafka-gateway", "Synod (gateway)",
-        Targets.RIVAL, "Aeron Cluster", Targets.BARE, "Bare Aeron", Floor.NAME, "Floor", "kafka", "Kafka",
-        "nats", "JetStream", EmbeddedSynod.NAME, "Synod", Targets.EMBEDDED_RIVAL, "JGroups");
+        RIVAL, "Aeron Cluster", BARE, "Bare Aeron", Floor.NAME, "Floor", "kafka", "Kafka",
+        "nats", "JetStream", EmbeddedSynod.NAME, "Synod", EMBEDDED_RIVAL, "JGroups");
+
+    static boolean isSynod(final String contender)
+    {
+        return SYNOD_BASED.contains(contender);
+    }
 
     /** Whether a name belongs to an older Synod. */
     static boolean isOlder(final String name)

@@ -273,7 +273,7 @@ final class BusComparison
     {
         if (entries.size() > 1)
         {
-            if (row == BusCase.FSYNC && BenchOptions.isSynod(entry.build.contender().name()))
+            if (row == BusCase.FSYNC && Build.isSynod(entry.build.contender().name()))
             {
                 entry.run.cluster().rest.awaitJournals();
             }

@@ -133,7 +133,7 @@ final class BusReport
 
     private static String median(final List<Sample> turns, final ToDoubleFunction<Sample> figure)
     {
-        final double median = Metric.median(turns, figure);
+        final double median = Median.of(turns, figure);
         return Double.isFinite(median) ? rounded(median, "") : "none";
     }
 }

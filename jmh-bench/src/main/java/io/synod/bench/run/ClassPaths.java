@@ -6,7 +6,6 @@ import java.io.UncheckedIOException;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +43,7 @@ record ClassPaths(Path contenders)
     /** Returns a contender with the classes of this checkout. */
     Build build(final String name)
     {
-        return new Build(name, load(name), of(name), BenchOptions.isSynod(name) ? JvmFlags.file() : null);
+        return new Build(name, load(name), of(name), Build.isSynod(name) ? JvmFlags.file() : null);
     }
 
     /**
@@ -54,7 +53,7 @@ record ClassPaths(Path contenders)
      */
     private Build older(final String name, final Path checkout)
     {
-        Scenario.require(BenchOptions.isSynod(name), "--older: the first system must be Synod, but is " + name);
+        Scenario.require(Build.isSynod(name), "--older: the first system must be Synod, but is " + name);
         final String module = MODULES.getOrDefault(name, "tools");
         final List<File> jars = jarsIn(checkout.toAbsolutePath().resolve(module).resolve("target/lib"));
         final String version = jars.stream().map(jar -> NODE_JAR.matcher(jar.getName())).filter(Matcher::matches)
@@ -64,7 +63,7 @@ record ClassPaths(Path contenders)
         final List<File> libraries =
             jars(name).stream().filter(jar -> !PRODUCT_JAR.matcher(jar.getName()).matches()).toList();
         return new Build(name + "-" + version, load(name), join(jars) + join(libraries) + Harness.classPath(),
-            Files.exists(flags) ? flags.toString() : null);
+            flags.toString());
     }
 
     /** The class path of a contender's processes. Its own libraries take precedence over this program's. */

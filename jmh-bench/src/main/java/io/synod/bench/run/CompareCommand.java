@@ -113,7 +113,7 @@ final class CompareCommand extends LoadCommand
         require(flags != JvmFlags.SYNOD || JvmFlags.file() != null, "--flags synod: run this through ./synod bench");
         final List<Build> embedded = sections.contains(Section.EMBEDDED) ? embeddedBuilds() : List.of();
         final boolean hasServers = sections.stream().anyMatch(section -> section != Section.EMBEDDED) &&
-            !options.contenders().stream().allMatch(Targets.EMBEDDED_RIVAL::equals);
+            !options.contenders().stream().allMatch(Build.EMBEDDED_RIVAL::equals);
         require(hasServers || !embedded.isEmpty(), "--against: no system runs any of these --sections; jgroups runs " +
             "only the section embedded, and no other system but Synod runs that");
         if (hasServers)
@@ -152,10 +152,10 @@ final class CompareCommand extends LoadCommand
         {
             builds.addAll(options.classPaths().builds(List.of(EmbeddedSynod.NAME), options.older));
         }
-        if (options.against.isEmpty() ? checkAvailable(Targets.EMBEDDED_RIVAL) :
-            options.against.contains(Targets.EMBEDDED_RIVAL))
+        if (options.against.isEmpty() ? checkAvailable(Build.EMBEDDED_RIVAL) :
+            options.against.contains(Build.EMBEDDED_RIVAL))
         {
-            builds.add(options.classPaths().build(Targets.EMBEDDED_RIVAL));
+            builds.add(options.classPaths().build(Build.EMBEDDED_RIVAL));
         }
         return builds;
     }
@@ -171,11 +171,11 @@ final class CompareCommand extends LoadCommand
     {
         if (!options.against.isEmpty())
         {
-            return options.contenders().stream().filter(name -> !Targets.EMBEDDED_RIVAL.equals(name)).toList();
+            return options.contenders().stream().filter(name -> !Build.EMBEDDED_RIVAL.equals(name)).toList();
         }
         final Stream<String> peers = sections.contains(Section.BROADCAST) ?
-            Stream.of(Targets.RIVAL, "kafka", "nats") : Stream.of(Targets.RIVAL);
-        return Stream.of(Stream.of("synod"), peers.filter(this::checkAvailable), Stream.of(Targets.BARE, Floor.NAME))
+            Stream.of(Build.RIVAL, "kafka", "nats") : Stream.of(Build.RIVAL);
+        return Stream.of(Stream.of("synod"), peers.filter(this::checkAvailable), Stream.of(Build.BARE, Floor.NAME))
             .flatMap(each -> each).toList();
     }
 

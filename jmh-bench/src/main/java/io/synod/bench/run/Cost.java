@@ -22,6 +22,6 @@ record Cost(CostScenario scenario, String system, double rate, Map<String, Count
     /** The median of each count of a process. */
     static Counts median(final List<Cost> periods, final String process)
     {
-        return Counts.of(count -> Metric.median(periods, each -> each.processes.get(process).get(count)));
+        return Counts.of(count -> Median.of(periods, each -> each.processes.get(process).get(count)));
     }
 }

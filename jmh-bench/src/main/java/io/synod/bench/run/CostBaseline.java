@@ -86,10 +86,10 @@ record CostBaseline(Map<String, Counts> rows)
                 {
                     final CostScenario scenario = periods.get(0).scenario();
                     found.add(format("%s, %s: %s %s per command; the baseline is %s, and the limit %s", scenario,
-                        process, rounded(Metric.median(periods, value), ""),
+                        process, rounded(Median.of(periods, value), ""),
                         tolerance.count.title.toLowerCase(Locale.ROOT),
                         rounded(stored(scenario, process, tolerance.count), ""),
-                        rounded(Metric.median(periods, cost -> limit(cost, process, tolerance)), "")));
+                        rounded(Median.of(periods, cost -> limit(cost, process, tolerance)), "")));
                 }
             }
         }

@@ -38,7 +38,7 @@ final class CostCommand extends Scenario
 {
     private static final String SYNOD = "synod";
     private static final List<String> OTHERS =
-        List.of(Floor.NAME, Targets.RIVAL, Targets.BARE, KafkaSystems.KAFKA, Targets.EMBEDDED_RIVAL);
+        List.of(Floor.NAME, Build.RIVAL, Build.BARE, KafkaSystems.KAFKA, Build.EMBEDDED_RIVAL);
     private static final String TOPIC = "cost";
     private static final int RECORDS = 1_000_000;
     /** The linger fills every batch, however fast the machine is. */
@@ -112,7 +112,7 @@ final class CostCommand extends Scenario
                 Release.NAME, machine(), rounds, command());
         }
         final List<List<Cost>> own = measured.stream()
-            .filter(periods -> BenchOptions.isSynod(periods.get(0).system())).toList();
+            .filter(periods -> Build.isSynod(periods.get(0).system())).toList();
         if (rewrites)
         {
             (replacesAll ? CostBaseline.of(own) : baseline.with(CostBaseline.of(own))).write(baselineFile);
@@ -136,7 +136,7 @@ final class CostCommand extends Scenario
                 "the scenario fetch needs Kafka's tools: run ./mvnw -Pcontenders -DskipTests package");
             builds.addAll(paths.builds(List.of(KafkaSystems.GATEWAY), older));
         }
-        final List<String> usual = baselineFile == null ? List.of(Floor.NAME, Targets.RIVAL) : List.of();
+        final List<String> usual = baselineFile == null ? List.of(Floor.NAME, Build.RIVAL) : List.of();
         for (final String name : new LinkedHashSet<>(Objects.requireNonNullElse(against, usual)))
         {
             if (!"none".equals(name))
@@ -174,7 +174,7 @@ final class CostCommand extends Scenario
     {
         final Map<String, String> settings = new LinkedHashMap<>(Profile.DEFAULT.settings());
         settings.putAll(options.overrides);
-        for (final String rival : List.of(Targets.RIVAL, Targets.EMBEDDED_RIVAL))
+        for (final String rival : List.of(Build.RIVAL, Build.EMBEDDED_RIVAL))
         {
             settings.keySet().removeIf(name -> name.startsWith(rival + ".") != rival.equals(build.name()));
         }

@@ -39,7 +39,7 @@ record CostTables(List<List<Cost>> measured)
     {
         final Counts median = Cost.median(periods, process);
         final String system =
-            Build.title(periods.get(0).system()) + ", " + rounded(Metric.median(periods, Cost::rate), "/s");
+            Build.title(periods.get(0).system()) + ", " + rounded(Median.of(periods, Cost::rate), "/s");
         return row(Cost.MEMBERS.equals(process) ? system : "", process,
             Stream.of(Count.values()).map(median::get).map(value -> value == 0 ? "0" : rounded(value, "")).toList());
     }

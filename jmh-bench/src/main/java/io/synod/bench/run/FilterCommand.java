@@ -101,6 +101,6 @@ final class FilterCommand extends ClusterScenario
     {
         final List<Replay> warm = all.subList(1, all.size());
         output("| %s | %,d | %,.0f | %,.0f | %,.1f |", name, all.get(0).delivered, all.get(0).seconds * 1e3,
-            Metric.median(warm, Replay::seconds) * 1e3, Metric.median(warm, Replay::bytes) / 1e6);
+            Median.of(warm, Replay::seconds) * 1e3, Median.of(warm, Replay::bytes) / 1e6);
     }
 }

@@ -51,7 +51,7 @@ record KafkaToolResults(List<String> contenders, List<KafkaToolLoad> loads, List
         return header("Measurement", "Records", titles().toList(),
             titles().skip(1).map(title -> "Ratio to " + title + " (95% confidence interval)").toList()) +
             rows((turns, value) -> Stream.concat(
-                turns.stream().map(each -> rounded(Metric.median(each, value), "")),
+                turns.stream().map(each -> rounded(Median.of(each, value), "")),
                 turns.stream().skip(1).map(other -> Interval.ofRatio(turns.get(0), other, value).describe())));
     }
 

@@ -162,7 +162,7 @@ final class KafkaTransactionsCommand extends Scenario
 
     private static String summary(final List<Double> values)
     {
-        return values.isEmpty() ? "" : rounded(Metric.median(values, each -> each), " (") +
+        return values.isEmpty() ? "" : rounded(Median.of(values, each -> each), " (") +
             rounded(Collections.min(values), " to ") + rounded(Collections.max(values), ")");
     }
 }

@@ -90,8 +90,8 @@ final class ListenerCommand extends Scenario
             final List<ReadProbe> ofWay = probes.stream().filter(probe -> probe.way == way).toList();
             output("| %s, %s | %.2f | %,.0f | %,.0f | %.2f |", side,
                 way.name().toLowerCase(Locale.ROOT).replace('_', ' '),
-                100 * ofWay.get(rounds - 1).idleShare, Metric.median(ofWay, probe -> probe.latencyNs) / 1e3,
-                Metric.median(ofWay, probe -> probe.rate), Metric.median(ofWay, probe -> probe.bytesPerCommand));
+                100 * ofWay.get(rounds - 1).idleShare, Median.of(ofWay, probe -> probe.latencyNs) / 1e3,
+                Median.of(ofWay, probe -> probe.rate), Median.of(ofWay, probe -> probe.bytesPerCommand));
         }
     }
 }

@@ -190,7 +190,7 @@ abstract class LoadCommand extends Scenario
         if (rest.isPresent() && results.contenders().size() > 1)
         {
             final boolean isFullLoad = row.load().kind() == Load.Kind.WINDOW && row.load().window() > 1;
-            if (isFullLoad && row.isForced() && BenchOptions.isSynod(entrant.build.contender().name()))
+            if (isFullLoad && row.isForced() && Build.isSynod(entrant.build.contender().name()))
             {
                 rest.get().awaitJournals();
             }
@@ -246,7 +246,7 @@ abstract class LoadCommand extends Scenario
     private Map<String, String> settings(final String contender, final Profile profile) throws IOException
     {
         final Map<String, String> settings =
-            new LinkedHashMap<>(BenchOptions.isSynod(contender) ? profile.settings() : Map.of());
+            new LinkedHashMap<>(Build.isSynod(contender) ? profile.settings() : Map.of());
         if (profile.hasCredentials())
         {
             // Throwaway credentials, the same for all rounds.

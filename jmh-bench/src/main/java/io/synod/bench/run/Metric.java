@@ -66,11 +66,4 @@ enum Metric
     {
         return Double.isNaN(number) ? "none" : Double.isInfinite(number) ? BEHIND : format(pattern, number);
     }
-
-    /** Returns NaN if there are no samples. */
-    static <T> double median(final List<T> samples, final ToDoubleFunction<T> figure)
-    {
-        final double[] sorted = samples.stream().mapToDouble(figure).sorted().toArray();
-        return sorted.length == 0 ? Double.NaN : (sorted[sorted.length / 2] + sorted[(sorted.length - 1) / 2]) / 2;
-    }
 }

@@ -65,7 +65,7 @@ final class NetworkOptions extends RunOptions
 
     @Option(
         names = "--build", paramLabel = "JAR",
-        description = "The synod.jar of another build, from 0.0.3 on, for members and clients.")
+        description = "The synod.jar of another build, for members and clients.")
     Path build;
 
     void check()

@@ -103,7 +103,7 @@ final class ReadProbe implements CommandHandler
                 writer.append(new byte[Scenario.PAYLOAD]).get();
                 latenciesNs.add(awaitHandled() - startNs);
             }
-            latencyNs = Metric.median(latenciesNs, Long::doubleValue);
+            latencyNs = Median.of(latenciesNs, Long::doubleValue);
             // The reader's threads need a moment to become idle.
             TimeUnit.SECONDS.sleep(Math.min(1, idleSeconds));
             final long[] threads =

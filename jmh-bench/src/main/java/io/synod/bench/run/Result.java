@@ -101,7 +101,7 @@ record Result(
 
     double recoveryMillis()
     {
-        return Metric.median(recoveriesNs, ns -> ns / 1e6);
+        return Median.of(recoveriesNs, ns -> ns / 1e6);
     }
 
     double worstRecoveryMillis()

@@ -26,7 +26,7 @@ record Results(List<String> contenders, List<Case> cases, List<Result> all)
 
     double median(final Metric metric, final Case row, final String contender)
     {
-        return Metric.median(of(row, contender), metric::of);
+        return Median.of(of(row, contender), metric::of);
     }
 
     Interval ratio(final Metric metric, final Case row, final String contender, final String other)

@@ -66,11 +66,6 @@ final class RigCluster implements AutoCloseable
     RigClient connect(final int host)
     {
         final List<String> args = new ArrayList<>(List.of("synod", "members=" + MEMBERS));
-        if (host == Rig.NEAR)
-        {
-            // Release 0.0.3 needs this option.
-            args.add("responseHost=" + Rig.address(host));
-        }
         options.stream().filter(each -> each.startsWith("transport.") || each.startsWith("keys=")).forEach(args::add);
         final RigClient client = new RigClient(hosts.start(host, "client", classPath, RigWriter.class, args));
         clients.add(client);

@@ -42,8 +42,8 @@ record Startup(List<Path> scripts, Path directory, BiConsumer<String, String> ro
             final List<Sample> ofScript = samples.stream().filter(sample -> sample.script == script).skip(1).toList();
             rows.accept("startup of one member with " + scripts.get(script),
                 format("ready after %.2f s and %.2f s of CPU time; %.0f MiB resident",
-                    Metric.median(ofScript, Sample::seconds), Metric.median(ofScript, Sample::cpuSeconds),
-                    Metric.median(ofScript, Sample::residentMib)));
+                    Median.of(ofScript, Sample::seconds), Median.of(ofScript, Sample::cpuSeconds),
+                    Median.of(ofScript, Sample::residentMib)));
         });
         FileTrees.deleteUnchecked(directory);
     }

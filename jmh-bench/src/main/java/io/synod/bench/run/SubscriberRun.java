@@ -116,7 +116,7 @@ final class SubscriberRun
             passesNs.add(Long.valueOf(response(process)));
         }
         while (secondsSince(startNs) < seconds);
-        return Metric.median(passesNs, ns -> (count - 1) * 1e9 / ns);
+        return Median.of(passesNs, ns -> (count - 1) * 1e9 / ns);
     }
 
     private static String response(final Child process)

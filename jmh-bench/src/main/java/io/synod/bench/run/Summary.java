@@ -44,7 +44,7 @@ record Summary(Results results)
     /** The median rate in the first seconds after a cluster starts; NaN if the case ran only on warm clusters. */
     private double firstRate(final Case row, final String contender)
     {
-        return Metric.median(results.of(row, contender).stream().map(each -> each.conditions().warmUp().firstRate())
+        return Median.of(results.of(row, contender).stream().map(each -> each.conditions().warmUp().firstRate())
             .filter(Double::isFinite).toList(), Double::doubleValue);
     }
 
@@ -140,7 +140,7 @@ record Summary(Results results)
     private static double micros(
         final List<Result> rounds, final ProcessUse.Role role, final ToLongFunction<CpuTime> part)
     {
-        return Metric.median(rounds, result -> result.processes().stream().filter(each -> each.role() == role)
+        return Median.of(rounds, result -> result.processes().stream().filter(each -> each.role() == role)
             .mapToDouble(each -> result.perCommand(part.applyAsLong(each.cpu())) / 1e3).average().orElse(0));
     }
 }

@@ -14,11 +14,6 @@ import static io.synod.bench.run.Text.row;
  */
 record Targets(Results results, StringBuilder rows)
 {
-    static final String RIVAL = "aeron-cluster";
-    static final String EMBEDDED_RIVAL = "jgroups";
-    /** The name of the baseline that uses plain Aeron, without a consensus protocol or a disk. */
-    static final String BARE = "aeron";
-
     private static final Audience ONE = new Audience(1, 1, false);
     private static final Audience MANY = new Audience(100, 1, false);
     private static final int LOW_RATE = 1000;
@@ -39,7 +34,7 @@ record Targets(Results results, StringBuilder rows)
     {
         if (row.load().window() == 1)
         {
-            final String other = row.isForced() ? Floor.NAME : BARE;
+            final String other = row.isForced() ? Floor.NAME : Build.BARE;
             atMost(row, "p50 relative to " + other, ratio(Metric.P50, row, other), 1.3);
             if (row.isForced())
             {
@@ -48,20 +43,20 @@ record Targets(Results results, StringBuilder rows)
             }
             if (profile == Profile.DEFAULT)
             {
-                atMost(row, "p50 relative to " + RIVAL, ratio(Metric.P50, row, RIVAL), 0.9);
-                atMost(row, "p99 relative to " + RIVAL, ratio(Metric.P99, row, RIVAL), 0.85);
+                atMost(row, "p50 relative to " + Build.RIVAL, ratio(Metric.P50, row, Build.RIVAL), 0.9);
+                atMost(row, "p99 relative to " + Build.RIVAL, ratio(Metric.P99, row, Build.RIVAL), 0.85);
             }
             return;
         }
         final boolean isShort = payload == Scenario.PAYLOAD;
         if (profile == Profile.DEFAULT && (isShort || payload == CompareCommand.LONG_PAYLOAD))
         {
-            atLeast(row, "rate relative to " + RIVAL, ratio(Metric.RATE, row, RIVAL), isShort ? 3 : 4);
-            atLeast(row, "rate relative to " + BARE, ratio(Metric.RATE, row, BARE), isShort ? 1.5 : 2);
+            atLeast(row, "rate relative to " + Build.RIVAL, ratio(Metric.RATE, row, Build.RIVAL), isShort ? 3 : 4);
+            atLeast(row, "rate relative to " + Build.BARE, ratio(Metric.RATE, row, Build.BARE), isShort ? 1.5 : 2);
         }
         if (profile == Profile.TUNED)
         {
-            atLeast(row, "rate relative to " + BARE, ratio(Metric.RATE, row, BARE), 0.85);
+            atLeast(row, "rate relative to " + Build.BARE, ratio(Metric.RATE, row, Build.BARE), 0.85);
         }
         if (profile.hasCredentials())
         {

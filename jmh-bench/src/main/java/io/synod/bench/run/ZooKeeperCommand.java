@@ -136,8 +136,8 @@ final class ZooKeeperCommand extends ZooKeeperScenario
 
     private static String cell(final List<Sample> turns)
     {
-        return format("%,.0f; %,.0f, %,.0f; %,.0f", Metric.median(turns, each -> each.figures.rate()),
-            Metric.median(turns, each -> each.figures.medianUs()), Metric.median(turns, each -> each.figures.p99Us()),
-            Metric.median(turns, Sample::cpuUs));
+        return format("%,.0f; %,.0f, %,.0f; %,.0f", Median.of(turns, each -> each.figures.rate()),
+            Median.of(turns, each -> each.figures.medianUs()), Median.of(turns, each -> each.figures.p99Us()),
+            Median.of(turns, Sample::cpuUs));
     }
 }

@@ -13,7 +13,7 @@ import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.EmbeddedContender;
 import io.synod.node.SynodNode;
 
-/** Uses Synod as the README does, with {@code append} and {@code listen}. It may use only the API of 1.0.0. */
+/** Uses Synod as the README does, with {@code append} and {@code listen}. It must also run on 1.1.0. */
 public final class EmbeddedSynod implements EmbeddedContender
 {
     public static final String NAME = "embedded";

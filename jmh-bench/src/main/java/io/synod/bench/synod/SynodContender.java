@@ -76,7 +76,7 @@ public class SynodContender implements Contender
         return Member.of(() -> node.leaderMemberId() == memberId, () -> CloseHelper.closeAll(gateway, node));
     }
 
-    /** Whether gateways can be declared open. With {@code --older}, this may run on a release before 2.0.0. */
+    /** Whether gateways can be declared open. With {@code --older}, this may run on 1.1.0, where they cannot. */
     public static boolean hasOpenGateways()
     {
         return NodeSetup.optionNames().contains("open");

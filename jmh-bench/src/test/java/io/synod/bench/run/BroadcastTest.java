@@ -52,15 +52,15 @@ final class BroadcastTest
     void subscribersThatFallBehindHaveNoDelayAndMissTheTarget()
     {
         final List<Case> cases = cases("1,100");
-        final Results results = new Results(List.of("synod", "synod-0.2.0", "floor", "nats"), cases, List.of(
+        final Results results = new Results(List.of("synod", "synod-1.1.0", "floor", "nats"), cases, List.of(
             result("synod", cases.get(0), Deliveries.ofReplay(2_914_000)),
             result("synod", cases.get(1), delays(1000, 0)), result("synod", cases.get(2), delays(1000, 600)),
             result("synod", cases.get(3), delays(1000, 0)), result("synod", cases.get(4), delays(1200, 400)),
-            result("synod-0.2.0", cases.get(4), delays(8000, 0)), result("nats", cases.get(1), delays(500, 0))));
+            result("synod-1.1.0", cases.get(4), delays(8000, 0)), result("nats", cases.get(1), delays(500, 0))));
         final BroadcastSummary summary = new BroadcastSummary(results.broadcasts());
 
         assertEquals("""
-            | Median; 99th percentile | Synod | Synod 0.2.0 | JetStream |
+            | Median; 99th percentile | Synod | Synod 1.1.0 | JetStream |
             |---|---|---|---|
             | 1,000 per second, 1 subscriber | 1.00; 1.00 ms | | |
             | 1,000 per second, 100 subscribers | 1.20; 1.20 ms | 8.00; 8.00 ms | |
@@ -80,12 +80,12 @@ final class BroadcastTest
         assertContains("is not a built checkout",
             assertThrows(ConfigException.class, () -> paths.builds(List.of("synod"), checkout)).getMessage());
         final Path jar = Files.createFile(
-            Files.createDirectories(checkout.resolve("tools/target/lib")).resolve("synod-node-0.2.0-SNAPSHOT.jar"));
+            Files.createDirectories(checkout.resolve("tools/target/lib")).resolve("synod-node-1.1.0-SNAPSHOT.jar"));
         final Path flags = Files.createFile(Files.createDirectory(checkout.resolve("config")).resolve("jvm.flags"));
 
         final List<Build> builds = paths.builds(List.of("synod", "aeron"), checkout);
 
-        assertEquals(List.of("synod", "synod-0.2.0", "aeron"), builds.stream().map(Build::name).toList());
+        assertEquals(List.of("synod", "synod-1.1.0", "aeron"), builds.stream().map(Build::name).toList());
         assertEquals(jar + File.pathSeparator + Harness.classPath(), builds.get(1).classPath());
         assertEquals("-XX:Flags=" + flags, builds.get(1).flags(List.of()).get(0));
     }

@@ -36,10 +36,10 @@ final class EmbeddedBusTest
     void eachRatioStandsBesideThatOfTheOlderRelease()
     {
         add(JvmFlags.DEFAULT, "embedded", 300);
-        add(JvmFlags.DEFAULT, "embedded-1.0.0", 100);
+        add(JvmFlags.DEFAULT, "embedded-1.1.0", 100);
         add(JvmFlags.DEFAULT, "jgroups", 200);
         add(JvmFlags.SYNOD, "embedded", 400);
-        assertEquals(List.of("Relative to | Synod | Synod 1.0.0 |", "Synod 1.0.0 | 3.00 | |", "JGroups | 1.50 | 0.50 |",
+        assertEquals(List.of("Relative to | Synod | Synod 1.1.0 |", "Synod 1.1.0 | 3.00 | |", "JGroups | 1.50 | 0.50 |",
             "itself with Synod's flags | 0.75 | |"),
             report.ratios().lines().filter(line -> !line.startsWith("|-")).map(line -> line.split("\\| ", 5)[4])
                 .toList());
