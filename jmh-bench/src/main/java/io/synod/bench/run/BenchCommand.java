@@ -7,6 +7,26 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 import io.synod.bench.load.RunFailure;
+import io.synod.bench.run.compare.CompareCommand;
+import io.synod.bench.run.compare.LoadCommands;
+import io.synod.bench.run.cost.CostCommand;
+import io.synod.bench.run.kafka.KafkaCommand;
+import io.synod.bench.run.kafka.KafkaTransactionsCommand;
+import io.synod.bench.run.logs.CompactionCommand;
+import io.synod.bench.run.logs.LogsCommand;
+import io.synod.bench.run.mainlog.AnswersCommand;
+import io.synod.bench.run.mainlog.CatchUpCommand;
+import io.synod.bench.run.mainlog.EnduranceCommand;
+import io.synod.bench.run.mainlog.FilterCommand;
+import io.synod.bench.run.mainlog.ListenerCommand;
+import io.synod.bench.run.mainlog.PausesCommand;
+import io.synod.bench.run.mainlog.SubscribersCommand;
+import io.synod.bench.run.network.NetworkCommand;
+import io.synod.bench.run.store.KeysCommand;
+import io.synod.bench.run.store.ManyNodesCommand;
+import io.synod.bench.run.store.TransactionsCommand;
+import io.synod.bench.run.store.WatchesCommand;
+import io.synod.bench.run.store.ZooKeeperCommand;
 import io.synod.bench.services.LargeStateCommand;
 import io.synod.bench.services.ServicesCommand;
 import io.synod.journal.SystemErrors;
@@ -40,7 +60,7 @@ public final class BenchCommand implements Runnable
         System.exit(commandLine().execute(args));
     }
 
-    static CommandLine commandLine()
+    public static CommandLine commandLine()
     {
         final CommandLine commandLine = new CommandLine(new BenchCommand())
             .setCaseInsensitiveEnumValuesAllowed(true)

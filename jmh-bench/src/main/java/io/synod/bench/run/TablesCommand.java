@@ -14,6 +14,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+import io.synod.bench.run.harness.Scenario;
+
 /** Copies the tables of reports into the manual, so that nobody types a figure. */
 @Command(
     name = "tables",
@@ -33,7 +35,7 @@ final class TablesCommand extends Scenario
     private List<Path> reports;
 
     @Override
-    void run() throws IOException
+    protected void run() throws IOException
     {
         String text = read(page);
         for (final Path report : reports)

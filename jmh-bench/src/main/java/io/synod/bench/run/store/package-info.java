@@ -1,0 +1,8 @@
+// SPDX-License-Identifier: Apache-2.0
+
+/**
+ * The commands that measure the key-value store, its transactions, and the ZooKeeper tree.
+ *
+ * <p>May import {@code run.harness}, and the packages of this module outside {@code run}.
+ */
+package io.synod.bench.run.store;
