@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 
 import io.synod.journal.StorageFault;
@@ -40,7 +39,6 @@ public final class SnapshotStore implements AutoCloseable
     private String receiving;
     private boolean isClosed;
     private StorageFault fault;
-    volatile BooleanSupplier mayHaveFiles = () -> true;
     private volatile boolean hasFiles;
     private volatile LongConsumer spaceFreer = length ->
     {
@@ -595,11 +593,5 @@ public final class SnapshotStore implements AutoCloseable
     public synchronized void close()
     {
         isClosed = true;
-    }
-
-    /** Makes snapshots with attached files fail while a member could not receive them. */
-    public void allowFilesIf(final BooleanSupplier condition)
-    {
-        mayHaveFiles = condition;
     }
 }

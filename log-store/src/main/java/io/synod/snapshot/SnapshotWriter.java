@@ -125,11 +125,6 @@ public final class SnapshotWriter implements AutoCloseable
     public SnapshotInfo finish() throws IOException
     {
         file.checkUsable();
-        if (hasFiles() && !store.mayHaveFiles.getAsBoolean())
-        {
-            throw new IOException("a snapshot with files needs release 0.3.0 or later on all members: upgrade them, " +
-                "and start or remove any member that has been down since. The log is kept until then");
-        }
         final FileTable table = files.finish();
         if (hasFiles())
         {

@@ -503,15 +503,4 @@ class AttachedFilesTest
             return new UnsafeBuffer(bytes, (int)offset, length);
         }
     }
-
-    @Test
-    void aSnapshotWithFilesFailsWhileAMemberCouldNotReceiveIt() throws IOException
-    {
-        store.allowFilesIf(() -> false);
-        final SnapshotInfo plain = write(store, 1);
-
-        assertTrue(assertThrows(IOException.class, () -> write(store, 2, "a")).getMessage().contains("0.3.0"));
-        assertEquals(List.of(plain), store.list());
-        assertEquals(List.of(), pool());
-    }
 }

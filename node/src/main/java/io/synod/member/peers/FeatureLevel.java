@@ -11,7 +11,6 @@ public final class FeatureLevel
 {
     public static final int CURRENT = NodeStateChannel.OWN_VERSION;
     public static final int PREVIOUS = CURRENT - 1;
-    public static final int RELEASE_1_1 = PREVIOUS;
 
     private volatile int floor;
 
@@ -34,11 +33,6 @@ public final class FeatureLevel
     int floor()
     {
         return floor;
-    }
-
-    public boolean require(final int version)
-    {
-        return get() >= version;
     }
 
     /** Call this with proof that all members have reached {@code version}. */
