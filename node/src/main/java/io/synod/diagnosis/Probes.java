@@ -184,7 +184,6 @@ public record Probes(String clusterName, Map<Integer, Probe.Result> results, Set
         return new Symptom(
             who + " is running, but sends no status",
             "it answers probes, but it cannot open a stream to this command, or it has too many clients",
-            "check that it has free space in /dev/shm, and upgrade it if it is older than 0.1.0 and this machine is " +
-                "behind NAT or a firewall; 'synod status --dir DIR' on its machine shows its errors");
+            "check that it has free space in /dev/shm; 'synod status --dir DIR' on its machine shows its errors");
     }
 }

@@ -191,7 +191,7 @@ public final class FeedTable
 
     /**
      * Notifies a client that a subscription ends because its next command is truncated or damaged. Repeats are
-     * rate-limited, because clients of older releases resubscribe immediately.
+     * rate-limited, because a client may resubscribe immediately.
      */
     private boolean reportEnd(final ClientFeeds client, final Feed feed, final long nowNs)
     {

@@ -25,7 +25,6 @@ public final class LibraryVersions
 {
     private static final String SUPPORTED_AERON = "1.51.0 or later in the 1.51 series, or 1.52.2";
     private static final List<AeronSeries> AERON_SERIES = List.of(
-        // Synod 0.2.0 accepted every patch release of 1.51.
         new AeronSeries("1\\.51\\.\\d.*", "2.4.1"),
         new AeronSeries("1\\.52\\.2", "2.5.0"));
     /** These versions report work in every duty cycle. */

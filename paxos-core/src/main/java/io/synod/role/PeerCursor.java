@@ -137,9 +137,8 @@ public final class PeerCursor
     }
 
     /**
-     * Handles the peer's request for {@code slot}, sent because later slots arrived first. Older releases also send
-     * this request in place of a {@linkplain #onReport report}. {@link Slot#NONE} means that the peer has nothing from
-     * this stream.
+     * Handles the peer's request for {@code slot}, sent because later slots arrived first. {@link Slot#NONE} means that
+     * the peer has nothing from this stream.
      */
     public void onGap(final long slot, final Pipeline pipeline, final long nowNs)
     {

@@ -175,6 +175,7 @@ final class RollingUpgradeTest
     private void anOldClientUsesWhatNeedsUpgradedMembers() throws IOException, InterruptedException
     {
         final String file = Files.writeString(directory.resolve("line"), "pears\n").toString();
+        runOld("log", "create", "capped", "--retention-max-bytes", "1g");
         runOld("log", "alter", SHORT, "--retention-max-bytes", "1g");
         runOld("topic", "create", "visits", "--partitions", "1", "--batches=true");
         runOld("append", "--file", file, "--subject", "stock.17", "--unless-subject-after", "0");

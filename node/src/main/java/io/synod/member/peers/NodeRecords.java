@@ -73,7 +73,7 @@ public final class NodeRecords
         saved.peers().forEach(peer -> record(peer.id(), peer.digest(), peer.mark()));
         saved.peers().forEach(peer -> recordVolume(peer.id(), peer.volume()));
         level.raiseTo(saved.level());
-        // A peer with an earlier version must be heard again, because the previous release could be downgraded.
+        // A peer with a lower version must be heard again: it may have gone back while this node was down.
         saved.peers().stream().filter(peer -> peer.version() >= FeatureLevel.CURRENT)
             .forEach(peer -> recordVersion(peer.id(), peer.version()));
         unchecked.merge(saved.unchecked().throughNs(), saved.unchecked().endNs(), saved.unchecked().lagNs());

@@ -165,7 +165,7 @@ public final class PeerGate
     public String whyRefused(final int peer)
     {
         return "member " + peer + (records.level.isCurrent() ?
-            " runs an earlier release, and the cluster has completed its upgrade: start that member with 2.0.0" :
+            " runs an outdated release, and the cluster has completed its upgrade: start that member with 2.0.0" :
             " runs a release before 1.1.0: upgrade every member to 1.1.0 first, or stop all members and start them " +
             "with 2.0.0") + ". See docs/operating/upgrades.md";
     }

@@ -158,7 +158,7 @@ class LeftOversTest
         }
     }
 
-    /** Release 0.0.1 has no lock, and does not notice if its directory is renamed while it starts. */
+    /** A process that has not taken its lock yet does not notice if its directory is renamed. */
     @Test
     void theEmptyDirectoryOfAStartingProcessIsLeftAlone() throws IOException
     {

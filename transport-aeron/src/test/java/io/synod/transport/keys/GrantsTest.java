@@ -145,7 +145,7 @@ final class GrantsTest
         return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
     }
 
-    /** Release 0.1.0 wrote these files, from a secret that no cluster uses. */
+    /** Files in the short form, from a secret that no cluster uses. */
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {"plain; append,read,administer=@default", "keyed; append,read=@default:a=b/",
         "some; append,read=orders/", "all; read=*"})

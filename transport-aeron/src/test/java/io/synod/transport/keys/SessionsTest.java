@@ -162,7 +162,7 @@ final class SessionsTest
             US_ASCII.decode(opened.flip()).toString();
     }
 
-    /** The expected bytes come from release 0.0.3. */
+    /** Released programs derive these bytes, so they must not change. */
     @Test
     void datagramsHaveTheReleasedFormat()
     {
