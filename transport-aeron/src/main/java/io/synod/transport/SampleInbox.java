@@ -11,8 +11,6 @@ import org.agrona.DirectBuffer;
 @FunctionalInterface
 public interface SampleInbox
 {
-    /** The first version of the peer schema that has samples. */
-    int SINCE_VERSION = 5;
     /** Greatest number of parts in one message. A sample with more parts takes several messages. */
     int MAX_PARTS = 32;
 

@@ -12,8 +12,6 @@ import io.synod.codecs.peer.SkippedEncoder;
 public final class SkipChannel extends CountedFrames
 {
     public static final int TEMPLATE_ID = SkippedDecoder.TEMPLATE_ID;
-    /** The first schema version with this message. */
-    public static final int SINCE_VERSION = 6;
 
     private final FrameHead head;
     private final FrameCheck check;

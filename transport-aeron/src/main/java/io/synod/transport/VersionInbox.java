@@ -4,9 +4,6 @@ package io.synod.transport;
 /** Receives the messages with which a leader learns which version of a state machine each member supports. */
 public interface VersionInbox
 {
-    /** The first version of the peer schema that has these messages. */
-    int SINCE_VERSION = 5;
-
     /**
      * A leader's question about one state machine.
      *
