@@ -23,6 +23,7 @@
         <dependency>
             <groupId>io.synod</groupId>
             <artifactId>synod-simulator</artifactId>
+            <scope>test</scope>
         </dependency>
         <dependency>
             <groupId>io.synod</groupId>
@@ -68,6 +69,7 @@
         <dependency>
             <groupId>io.synod</groupId>
             <artifactId>synod-testkit</artifactId>
+            <scope>test</scope>
         </dependency>
         <dependency>
             <groupId>io.synod</groupId>

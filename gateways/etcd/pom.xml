@@ -159,6 +159,11 @@
             <optional>true</optional>
         </dependency>
         <dependency>
+            <groupId>io.synod</groupId>
+            <artifactId>synod-simulator</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
             <groupId>io.etcd</groupId>
             <artifactId>jetcd-core</artifactId>
             <version>${jetcd.version}</version>

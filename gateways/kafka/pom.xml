@@ -58,6 +58,11 @@
             <optional>true</optional>
         </dependency>
         <dependency>
+            <groupId>io.synod</groupId>
+            <artifactId>synod-simulator</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
             <!-- The jar has a relocated copy, so users do not inherit it. -->
             <groupId>org.apache.kafka</groupId>
             <artifactId>kafka-clients</artifactId>

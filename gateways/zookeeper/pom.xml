@@ -57,6 +57,11 @@
         <dependency>
             <groupId>io.synod</groupId>
             <artifactId>synod-simulator</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.synod</groupId>
+            <artifactId>synod-simulator</artifactId>
             <type>test-jar</type>
             <scope>test</scope>
         </dependency>

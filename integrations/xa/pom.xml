@@ -75,6 +75,11 @@
         </dependency>
         <dependency>
             <groupId>io.synod</groupId>
+            <artifactId>synod-simulator</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.synod</groupId>
             <artifactId>synod-testkit</artifactId>
             <scope>test</scope>
         </dependency>

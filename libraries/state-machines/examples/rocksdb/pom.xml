@@ -36,5 +36,10 @@
             <version>${project.version}</version>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>io.synod</groupId>
+            <artifactId>synod-simulator</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 </project>

@@ -5,5 +5,5 @@ module io.synod.testkit
     requires java.management;
     requires static java.sql;
 
-    exports io.synod.testkit to io.synod.simulator, io.synod.tools;
+    exports io.synod.testkit to io.synod.simulator;
 }

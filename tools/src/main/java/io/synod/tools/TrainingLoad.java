@@ -15,7 +15,7 @@ import io.synod.AckHandler;
 import io.synod.Appender;
 import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
-import io.synod.processes.FreePorts;
+import io.synod.tools.cli.LocalPorts;
 
 /**
  * Appends to three members in this process, so that an AOT cache gets method profiles of a leader, of followers and of
@@ -40,7 +40,7 @@ final class TrainingLoad
     /** Appends about this many commands, most of them at full load. Returns how many were acknowledged. */
     long run(final Path directory, final int commands)
     {
-        final String members = FreePorts.members(MEMBERS);
+        final String members = LocalPorts.members(MEMBERS);
         final List<SynodNode> nodes = new ArrayList<>();
         try
         {

@@ -22,10 +22,9 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-import io.synod.processes.FreePorts;
 import io.synod.support.Daemon;
 import io.synod.support.FileTrees;
-import io.synod.testkit.LoopbackPorts;
+import io.synod.tools.cli.LocalPorts;
 
 /**
  * Runs a member and the common commands once, in this process. The {@code synod} script uses this run to build a class
@@ -44,8 +43,8 @@ final class WarmUpCommand implements Callable<Integer>
     public Integer call() throws IOException, InterruptedException, ExecutionException, TimeoutException
     {
         final Path directory = Files.createTempDirectory("synod-warm-up-");
-        final String members = FreePorts.members(1);
-        final int httpPort = LoopbackPorts.find(1)[0];
+        final String members = LocalPorts.members(1);
+        final int httpPort = LocalPorts.find(1)[0];
         final Pipe input = Pipe.open();
         System.setIn(Channels.newInputStream(input.source()));
         final FutureTask<Integer> member = new FutureTask<>(() -> run(members,

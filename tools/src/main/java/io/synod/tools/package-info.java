@@ -3,7 +3,7 @@
 /**
  * The {@code synod} command.
  *
- * <p>May import everything but {@code bench}.
+ * <p>May import the log and the libraries, but no gateway and nothing of {@code testing}.
  */
 @Internal
 package io.synod.tools;

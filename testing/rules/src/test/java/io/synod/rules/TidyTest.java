@@ -26,6 +26,7 @@ class TidyTest
         FILES.forEach(file -> findings.addAll(SystemRules.check(file)));
         FILES.forEach(file -> findings.addAll(EnvironmentRules.check(file)));
         findings.addAll(PackageRules.check(FILES));
+        findings.addAll(FolderRules.check(FILES));
         findings.addAll(ModuleRules.check(FILES));
 
         if (!findings.isEmpty())

@@ -15,11 +15,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import io.synod.options.OptionValues;
-import io.synod.processes.FreePorts;
 import io.synod.protocol.ConfigException;
 import io.synod.support.FileTrees;
 import io.synod.tools.cli.ClusterOptions;
 import io.synod.tools.cli.GatewayOptions;
+import io.synod.tools.cli.LocalPorts;
 import io.synod.tools.cli.Mistakes;
 import io.synod.tools.cli.ServiceCommand;
 import io.synod.tools.cli.ToolCommand;
@@ -185,7 +185,7 @@ public abstract class GatewayCommand extends ToolCommand implements ServiceComma
                     "--id 0 --members 0=127.0.0.1:20110 --dir data");
             }
             temporary = directory == null ? makeTemporary() : null;
-            options.putAll(Map.of("memberId", "0", "members", FreePorts.members(1), "logLevel", "warning",
+            options.putAll(Map.of("memberId", "0", "members", LocalPorts.members(1), "logLevel", "warning",
                 "dataDirectory", (directory == null ? temporary.resolve("0") : directory).toString()));
             return ServerOptions.ofMember(options, GatewayCommand.this::applyAllFlags);
         }
