@@ -12,8 +12,6 @@ module io.synod.simulator
     exports io.synod.serializability;
     exports io.synod.simulation;
     exports io.synod.simulator;
-    exports io.synod.simulator.cluster to io.synod.tools;
     exports io.synod.simulator.plan;
-    exports io.synod.simulator.run to io.synod.tools;
     exports io.synod.testing;
 }

@@ -79,7 +79,7 @@ final class AlterCommandsTest
         expect(1, "topic trim trimmed --partition 1 --before 1", "there is no partition 'trimmed/1'");
         expect(2, "topic trim trimmed --partition 0 --before 0", "--before must be at least 1");
         expect(0, "topic trim trimmed --partition 0 --before 3", "partition 0 before 3 are deleted");
-        // Release 0.2.0 copies a topic's options with all their properties.
+        // A copy of a partition's options has all their properties.
         logs.create("copy/0", logs.find("trimmed/0").join().orElseThrow().options()).join();
         final OrderedLog copy = logs.log("copy/0");
         IntStream.range(0, 5).forEach(each -> copy.appendAsync(new byte[1]).join());

@@ -228,7 +228,7 @@ final class LeastRightsTest
         {
             await(administrator.logs().create(name, LogOptions.defaults()));
         }
-        // The last grant makes the credentials too long for the datagrams of release 0.1.0.
+        // The last grant makes the credentials unusually long.
         issue("app", "read=in/", "append=out/", "administer=tmp/", "append=@default", "read=" + "x".repeat(200));
 
         as("app", 0, append);
@@ -315,7 +315,7 @@ final class LeastRightsTest
         expect(2, client + " --grant read=a --logs b", "--logs and --prefix need --may");
         expect(0, "keys restrict c --grant consume=t:g --grant read=a " + file, "c at most consume=t:g read=a");
         expect(2, client + " --may append,read --logs t/", "restricted to consume=t:g read=a");
-        expect(0, client + " --grant consume=t:g", "needs release 0.2.0");
+        expect(0, client + " --grant consume=t:g", "give it only to c");
         expect(0, "keys show " + keys("c"), "keys of c consume=t:g,");
     }
 }

@@ -44,9 +44,8 @@ public abstract class ToolCommand implements Callable<Integer>
     }
 
     /**
-     * Warns that each of these options is ignored, if it was given. Use it where an earlier release accepted the
-     * option, so that existing scripts keep working. For a new option that cannot take effect, throw a {@link #mistake}
-     * instead.
+     * Warns that each of these options is ignored, if it was given. Use it only where the manual allows the
+     * combination. For a new option that cannot take effect, throw a {@link #mistake} instead.
      */
     protected final void warnIgnored(final String reason, final String... options)
     {

@@ -43,7 +43,6 @@ public final class KeysCommand extends CommandGroup
         "the named logs with a prefix, RIGHTS=@default on the default log, RIGHTS=@default:KEYS on its store keys " +
         "with a prefix, and 'RIGHTS=*' on all logs. For one topic: produce=TOPIC, consume=TOPIC:GROUP, or " +
         "consume=TOPIC to read without a group.";
-    private static final String NEW_RELEASE = ". It needs release 0.2.0 or later on all members";
 
     @Command(
         name = "new",
@@ -116,7 +115,7 @@ public final class KeysCommand extends CommandGroup
         }
         final Party party = grants != null ?
             Party.client(name, Grants.parse(grants)) : Party.client(name, Party.Right.parse(rights), prefix);
-        return write(file, "give it only to " + name + (party.hasGrantForm() ? NEW_RELEASE + " and the client" : ""),
+        return write(file, "give it only to " + name,
             ofFileOrSecret(cluster, "--from").forClient(logs == null ? party : party.withLogs(logs)));
     }
 
@@ -201,7 +200,7 @@ public final class KeysCommand extends CommandGroup
     {
         requireOne(rights, grants);
         final String next = "copy the file to all members; they will then ignore " + name + " if it has more rights";
-        return grants != null ? print(file, next + NEW_RELEASE, KeyFile.restrict(file, name, Grants.parse(grants))) :
+        return grants != null ? print(file, next, KeyFile.restrict(file, name, Grants.parse(grants))) :
             print(file, next, KeyFile.restrict(file, Party.client(name, Party.Right.parse(rights))));
     }
 

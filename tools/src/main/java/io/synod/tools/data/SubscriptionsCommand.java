@@ -168,7 +168,7 @@ public final class SubscriptionsCommand extends ClientCommand
             if (!admin.assignSubscription(name, client, Duration.ofNanos(timeoutNs)))
             {
                 return giveUp(admin, "no leader has confirmed the change; check with 'synod status' that there is a " +
-                    "leader of release 0.1.0 or later, and run this again");
+                    "leader, and run this again");
             }
         }
         catch (final NoSuchElementException ex)

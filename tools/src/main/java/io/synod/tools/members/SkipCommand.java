@@ -150,8 +150,8 @@ public final class SkipCommand extends LogsTool
         }
         if (replies.isEmpty())
         {
-            throw new SynodException(Reason.UNREACHABLE, "no member of release 1.0.0 or later responds: run this " +
-                "command with a longer --timeout, and start the members meanwhile");
+            throw new SynodException(Reason.UNREACHABLE, "no member responds: run this command with a longer " +
+                "--timeout, and start the members meanwhile");
         }
         return printError(step + " is not skipped: it has failed on " + names(SkipState.FAILED::equals) +
             ", which is no majority. Compare the number and --log with the error, and start stopped members while " +
