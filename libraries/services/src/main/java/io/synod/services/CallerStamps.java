@@ -19,20 +19,14 @@ import io.synod.services.json.Schema;
  */
 final class CallerStamps
 {
-    private static final String ELEMENT = "@caller ";
+    private static final String ELEMENT = ServiceMethod.callerElementOf("");
     private static final byte[] CALLER = bytesOf(Envelope.CALLER);
     private static final byte[] ONCE = bytesOf(Envelope.ONCE);
     private static final byte[] PLAIN = bytesOf("{\"");
     private static final byte[] TOO_LONG = bytesOf("{\"@too-long\":[]}");
     private static final int MAX_SCANNED_LENGTH = 256;
 
-    /**
-     * Ends a request whose caller was left out because format 1 seemed to be active. Release 0.3.0 ignores it as
-     * whitespace. If an activation overtakes the request, it must not pass for that of a client without a name.
-     */
-    private static final byte[] WITHHELD = bytesOf("\t\r\t");
-
-    /** How the plain calls of the methods with {@link ChecksCaller} start. */
+    /** How the plain calls of the methods with {@code ChecksCaller} start. */
     private byte[][] heads = {};
     private final BooleanSupplier isFormat1;
     private int maxCommandLength = Integer.MAX_VALUE;
@@ -52,20 +46,9 @@ final class CallerStamps
         heads = Stream.concat(Stream.of(heads), added).toArray(byte[][]::new);
     }
 
-    /** The element of a {@link Schema} that stands for a method's {@link ChecksCaller}. */
-    static String elementOf(final String method)
-    {
-        return ELEMENT + method;
-    }
-
     static boolean isStamped(final DirectBuffer request, final int offset, final int length)
     {
         return startsWith(CALLER, request, offset, length);
-    }
-
-    static boolean isWithheld(final byte[] request, final int length)
-    {
-        return Arrays.equals(request, Math.max(0, length - WITHHELD.length), length, WITHHELD, 0, WITHHELD.length);
     }
 
     /** Whether a request is the substitute for one that had no space for its caller. */
@@ -93,10 +76,10 @@ final class CallerStamps
         {
             return null;
         }
-        final byte[] call = new byte[length + (isWithheld ? WITHHELD.length : 0)];
+        final byte[] call = new byte[length];
         request.getBytes(offset, call, 0, length);
-        System.arraycopy(WITHHELD, 0, call, length, call.length - length);
-        final byte[] stamped = isWithheld ? call : Envelope.wrap(Envelope.headOf(caller), call);
+        final byte[] stamped =
+            isWithheld ? FormatMarks.withCallerWithheld(call) : Envelope.wrap(Envelope.headOf(caller), call);
         return new UnsafeBuffer(stamped.length > maxCommandLength ? TOO_LONG : stamped);
     }
 

@@ -16,11 +16,11 @@ final class Constructors
     }
 
     /** Uses the constructor that takes the context, or else the one without parameters. */
-    static Function<ServiceContext, Object> factoryOf(final Class<?> service, final Class<?> type)
+    static Function<Object, Object> factoryOf(final Class<?> service, final Class<?> type, final Class<?> contextType)
     {
         final Constructor<?> constructor = Stream.of(type.getDeclaredConstructors())
             .filter(each -> each.getParameterCount() == 0 ||
-                List.of(each.getParameterTypes()).equals(List.of(ServiceContext.class)))
+                List.of(each.getParameterTypes()).equals(List.of(contextType)))
             .max(Comparator.comparingInt(Constructor::getParameterCount))
             .filter(each -> service.isAssignableFrom(type) && each.trySetAccessible())
             .orElseThrow(() -> new IllegalArgumentException(type.getName() + " must implement " + service.getName() +

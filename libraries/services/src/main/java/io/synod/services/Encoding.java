@@ -2,18 +2,13 @@
 package io.synod.services;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
 
 import io.synod.services.calls.Codec;
 import io.synod.services.calls.Codecs;
-import io.synod.services.json.JsonText;
-import io.synod.services.json.Mappers;
 import io.synod.services.json.Schema;
 import io.synod.services.json.SealedTypes;
 import io.synod.services.state.PayloadCodec;
@@ -29,13 +24,13 @@ final class Encoding
     /** Queries are never replayed, so they follow the newest rules in every version. */
     final RequestReader queries;
 
-    /** Null if the class implements {@link ManualState}. */
+    /** Null if the class implements {@code ManualState}. */
     final StateCodec state;
 
     private final JavaType timerType;
     private final Codec timerJson;
     private final PayloadCodec payloads;
-    private final ObjectMapper responses;
+    private final JsonTimers jsonTimers;
 
     /** {@code timerType} and {@code timerJson} are null if the service has no timers. */
     Encoding(
@@ -52,12 +47,12 @@ final class Encoding
         isFormat2 = schema.has(Schema.FORMAT);
         this.timerType = schema.has(ServiceClass.TIMER) ? timerType : null;
         mapping = schema.has(Schema.SHAPES) ?
-            new ShapeMapping(service, Codecs.ofMember(service.shapes, schema)) : new ReleasedMapping(service, schema);
+            new ShapeMapping(service, Codecs.ofMember(service.shapes, schema)) : new JacksonMapping(service, schema);
         requests = new RequestReader(service, schema, mapping);
         queries = !schema.has(Schema.SHAPES) || schema.has(Schema.STRICT_NULLS) ? requests :
             new RequestReader(service, schema,
                 new ShapeMapping(service, Codecs.ofMember(service.shapes, schema.with(Schema.STRICT_NULLS, ""))));
-        responses = Mappers.forResponses(schema);
+        jsonTimers = new JsonTimers(schema, this.timerType, payloads);
         this.state = state;
     }
 
@@ -100,16 +95,7 @@ final class Encoding
             throw new IllegalArgumentException(type.getSimpleName() + " is not a timer's payload in the active " +
                 "version: let the class implement ServiceCallbacks<" + type.getSimpleName() + ">");
         }
-        if (schema.has(Schema.SHAPES))
-        {
-            return writeGraph(payload);
-        }
-        if (schema.has(PayloadCodec.ELEMENT))
-        {
-            return payloads.write(payload);
-        }
-        final byte[] graph = isFormat2 ? payloads.writeUnlessJson(payload) : null;
-        return graph != null ? graph : responses.writerFor(timerType).writeValueAsBytes(payload);
+        return schema.has(Schema.SHAPES) ? writeGraph(payload) : jsonTimers.write(payload);
     }
 
     /** The state's encoding rejects a view, such as a key set. A call's encoding turns it into a copy. */
@@ -121,7 +107,7 @@ final class Encoding
         }
         catch (final IllegalArgumentException rejected)
         {
-            if (!payloads.survivesAsJson(payload))
+            if (payloads.lossOf(payload) == PayloadCodec.Loss.MEANING)
             {
                 throw rejected;
             }
@@ -139,23 +125,6 @@ final class Encoding
 
     Object readTimer(final byte[] payload) throws IOException
     {
-        if (PayloadCodec.hasWritten(payload))
-        {
-            return payloads.read(payload);
-        }
-        try
-        {
-            return responses.readValue(isFormat2 ?
-                JsonText.decode(payload, 0, payload.length) : new String(payload, StandardCharsets.UTF_8), timerType);
-        }
-        catch (final InvalidDefinitionException ex)
-        {
-            if (!schema.has(Schema.SHAPES))
-            {
-                throw ex;
-            }
-            // An earlier release has scheduled the timer, and its class has since gained a field that Jackson rejects.
-            return timerJson.fromBytes(payload);
-        }
+        return PayloadCodec.hasWritten(payload) ? payloads.read(payload) : jsonTimers.read(payload, timerJson);
     }
 }

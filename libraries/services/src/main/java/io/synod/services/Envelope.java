@@ -14,7 +14,7 @@ import io.synod.Caller;
  * {"&#64;caller":["ann","ann/","ar",{"&#64;once":["order-17",60000,{"pay":[30]}]}]}
  * </pre>
  * The letters stand for the rights: {@code a} to append, {@code r} to read and {@code m} to administer. This is JSON,
- * but only this exact spelling counts. So {@link CallerStamps} recognizes a forged caller by its first bytes.
+ * but only this exact spelling counts. So a member recognizes a forged caller by its first bytes.
  *
  * @param caller null if there is none.
  * @param key    null if there is none.

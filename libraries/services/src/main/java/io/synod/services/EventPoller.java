@@ -42,12 +42,12 @@ final class EventPoller
     /** Groups of one stream that has caught up. They keep polling until a shared group takes them. */
     private final Set<Group> joiners = new LinkedHashSet<>();
     private final OrderedLog log;
-    private final CallCodec<?> codec;
+    private final ResponseDecoder responses;
 
-    EventPoller(final OrderedLog log, final CallCodec<?> codec)
+    EventPoller(final OrderedLog log, final ResponseDecoder responses)
     {
         this.log = log;
-        this.codec = codec;
+        this.responses = responses;
     }
 
     /**
@@ -78,7 +78,7 @@ final class EventPoller
         }
         catch (final InterruptedException ex)
         {
-            throw Waits.notSent(ex);
+            throw EncodedCall.notSent(ex);
         }
     }
 
@@ -86,12 +86,12 @@ final class EventPoller
     {
         if (!EventPage.isOne(response))
         {
-            throw codec.failureOf(response);
+            throw responses.failureOf(response);
         }
         return EventPage.decode(response);
     }
 
-    EventStream add(final String key, final long position, final ObjLongConsumer<ByteBuffer> handler)
+    KeyedStream add(final String key, final long position, final ObjLongConsumer<ByteBuffer> handler)
     {
         final KeyedStream stream = new KeyedStream(key, position, handler);
         thread.execute(() -> new Group(stream).poll());

@@ -22,10 +22,11 @@ import io.synod.support.Causes;
 /**
  * A client's presence. Its renewals wait for capacity like any command, on a thread that the client's presences share.
  */
-final class HeldPresence implements Presence, Dependent
+final class HeldPresence implements Dependent
 {
-    private static final System.Logger LOG = System.getLogger(Presence.class.getName());
-    private static final CallCodec<PresenceCommands> CODEC = CallCodec.of(PresenceCommands.class);
+    private static final System.Logger LOG = System.getLogger(HeldPresence.class.getName());
+    private static final ServiceStub<PresenceCommands> STUB =
+        new ServiceStub<>(PresenceCommands.class, ServiceInterface.PRESENCE);
     private static final SecureRandom TOKENS = new SecureRandom();
     private static final long CLOSE_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long RETRY_MS = 100;
@@ -47,7 +48,7 @@ final class HeldPresence implements Presence, Dependent
         this.intervalMs = intervalMs;
     }
 
-    static Presence hold(
+    static HeldPresence hold(
         final OrderedLog log,
         final ScheduledExecutorService thread,
         final String name,
@@ -56,23 +57,33 @@ final class HeldPresence implements Presence, Dependent
     {
         final HeldPresence presence =
             new HeldPresence(log, thread, name, TimeUnit.MILLISECONDS.convert(expiresAfter) / 3);
-        final CallCodec.Encoded hold = encodeHold(name, presence.token, expiresAfter);
-        Waits.unchecked(CODEC.send(log, hold, null), timeout, "holdPresence", true);
+        final EncodedCall hold = encodeHold(name, presence.token, expiresAfter);
+        Waits.unchecked(presence.send(hold), timeout, "holdPresence", true);
         final Runnable unregister = log.closeFirst(presence);
         final CompletableFuture<?> unused = presence.ended.whenComplete((done, failure) -> unregister.run());
         presence.later(presence::renew, presence.intervalMs);
         return presence;
     }
 
-    static CallCodec.Encoded encodeHold(final String name, final long token, final Duration expiresAfter)
+    static EncodedCall encodeHold(final String name, final long token, final Duration expiresAfter)
     {
         EventQuery.keyBytes(name);
         final long timeoutMs = TimeUnit.MILLISECONDS.convert(expiresAfter);
-        if (timeoutMs < Presences.MIN_TIMEOUT_MS || timeoutMs > Presences.MAX_TIMEOUT_MS)
+        if (timeoutMs < PresenceCommands.MIN_TIMEOUT_MS || timeoutMs > PresenceCommands.MAX_TIMEOUT_MS)
         {
             throw new IllegalArgumentException("expiresAfter=" + expiresAfter + " must be from 1 second to 1 hour");
         }
-        return CODEC.recordAction(commands -> commands.hold(name, token, timeoutMs));
+        return STUB.recordAction(commands -> commands.hold(name, token, timeoutMs));
+    }
+
+    static EncodedCall encodeRelease(final String name, final long token)
+    {
+        return STUB.recordAction(commands -> commands.release(name, token));
+    }
+
+    private CompletableFuture<Object> send(final EncodedCall call)
+    {
+        return call.send(log, call.request(), null, STUB.responses.completionOf(call, (value, sequence) -> value));
     }
 
     private void later(final Runnable task, final long delayMs)
@@ -84,7 +95,7 @@ final class HeldPresence implements Presence, Dependent
     {
         if (!isClosing.get())
         {
-            submit(commands -> commands.renew(name, token), this::onRenewed);
+            submit(STUB.recordAction(commands -> commands.renew(name, token)), this::onRenewed);
         }
     }
 
@@ -123,12 +134,11 @@ final class HeldPresence implements Presence, Dependent
         return Causes.reasonOf(failure).isTransient();
     }
 
-    private void submit(final ServiceClient.Action<PresenceCommands> action, final BiConsumer<Object, Throwable> next)
+    private void submit(final EncodedCall call, final BiConsumer<Object, Throwable> next)
     {
-        final CallCodec.Encoded call = CODEC.recordAction(action);
         try
         {
-            final CompletableFuture<?> unused = CODEC.send(log, call, null).thenApply(Result::value).whenComplete(next);
+            final CompletableFuture<?> unused = send(call).whenComplete(next);
         }
         catch (final RuntimeException ex)
         {
@@ -136,13 +146,11 @@ final class HeldPresence implements Presence, Dependent
         }
     }
 
-    @Override
     public CompletableFuture<Void> completion()
     {
         return ended.copy();
     }
 
-    @Override
     public void close()
     {
         beginClose();
@@ -160,7 +168,7 @@ final class HeldPresence implements Presence, Dependent
 
     private void release()
     {
-        submit(commands -> commands.release(name, token), (done, failure) ->
+        submit(encodeRelease(name, token), (done, failure) ->
         {
             if (isTransient(failure) && !ended.isDone())
             {

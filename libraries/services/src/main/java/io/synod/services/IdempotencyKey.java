@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
-/** The arguments of {@link ServiceClient#withIdempotencyKey}. Invalid ones cause an IllegalArgumentException. */
+/** The arguments of {@code ServiceClient.withIdempotencyKey}. Invalid ones cause an IllegalArgumentException. */
 record IdempotencyKey(String text, long retentionMs)
 {
     private static final int MAX_LENGTH = 255;

@@ -56,7 +56,7 @@ final class KeyedOutcomes
         private int lengthOfFields()
         {
             final int start =
-                new String(response, StandardCharsets.ISO_8859_1).indexOf(",\"" + RequestRunner.FIELDS + "\":{");
+                new String(response, StandardCharsets.ISO_8859_1).indexOf(",\"" + Responses.FIELDS + "\":{");
             return start < 0 ? 0 : response.length - start;
         }
     }

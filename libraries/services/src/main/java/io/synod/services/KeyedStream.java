@@ -11,10 +11,10 @@ import io.synod.failure.Reason;
 import io.synod.services.events.EventPage;
 import io.synod.services.events.EventQuery;
 
-/** An {@link EventStream}, to which an {@link EventPoller} passes events on its thread. */
-final class KeyedStream implements EventStream
+/** What an {@code EventStream} does. An {@link EventPoller} passes events to it, on its thread. */
+final class KeyedStream
 {
-    private static final System.Logger LOG = System.getLogger(EventStream.class.getName());
+    private static final System.Logger LOG = System.getLogger(KeyedStream.class.getName());
 
     /** Empty if the stream wants only the events for all listeners. */
     final String key;
@@ -101,19 +101,16 @@ final class KeyedStream implements EventStream
         }
     }
 
-    @Override
     public long position()
     {
         return position;
     }
 
-    @Override
     public CompletableFuture<Void> completion()
     {
         return ended.copy();
     }
 
-    @Override
     public void close()
     {
         synchronized (handling)

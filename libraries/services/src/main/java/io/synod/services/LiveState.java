@@ -93,7 +93,7 @@ final class LiveState
 
     boolean isManual()
     {
-        return instance instanceof ManualState;
+        return context.binding.manualType().isInstance(instance);
     }
 
     /** Returns an instance of the newest class. While older code runs, that is a migrated copy. */
@@ -123,13 +123,9 @@ final class LiveState
         running = code;
     }
 
-    static Object loaded(final Object state)
+    private Object loaded(final Object state)
     {
-        if (state instanceof ServiceCallbacks<?> callbacks)
-        {
-            callbacks.onLoaded();
-        }
-        return state;
+        return context.binding.onLoaded(state);
     }
 
     /** Starts an activation. {@link #upgrade} follows for each version up to this one. */
@@ -173,17 +169,17 @@ final class LiveState
         }
     }
 
-    /** Migrates to the classes of a version if it has new ones, and calls {@link ServiceCallbacks#onUpgrade}. */
+    /** Migrates to the classes of a version if it has new ones, and calls {@code onUpgrade}. */
     void upgrade(final int version, final long timeNs) throws IOException
     {
         if (version > running.version)
         {
             migrate(version);
         }
-        if (instance instanceof ServiceCallbacks<?> callbacks && !isBorrowed)
+        if (context.binding.callbacksType().isInstance(instance) && !isBorrowed)
         {
             context.enter(ReplicatedContext.Phase.CHANGING, timeNs);
-            callbacks.onUpgrade(version);
+            context.binding.onUpgrade(instance, version);
             context.exit();
         }
     }
@@ -216,34 +212,34 @@ final class LiveState
         {
             return code.migration.convertState(old, code::instance);
         }
-        final ManualState next = (ManualState)code.instance();
-        if (old instanceof ManualState manual)
+        final Object next = code.instance();
+        if (code.previous.type.state == null)
         {
-            handOver(manual, next, code.previous.version);
+            handOver(old, next, code.previous.version);
         }
         else
         {
-            next.adopt(new Migration.View(old, code.previous.type.stored));
+            context.binding.adopt(next, old, code.previous.type.stored);
         }
         return next;
     }
 
     /** Uses a file, because such a state may be larger than the heap. */
-    private void handOver(final ManualState old, final ManualState next, final int oldVersion) throws IOException
+    private void handOver(final Object old, final Object next, final int oldVersion) throws IOException
     {
         final int active = context.version;
         final Path file = Files.createTempFile(TemporaryFiles.directory(), "synod-migration", null);
         context.version = Math.min(active, oldVersion);
         try
         {
-            try (ReplicatedStateMachine.Snapshot snapshot = old.snapshot();
+            try (ReplicatedStateMachine.Snapshot snapshot = context.binding.snapshot(old);
                 OutputStream out = new BufferedOutputStream(Files.newOutputStream(file)))
             {
                 snapshot.writeTo(out);
             }
             try (InputStream in = new BufferedInputStream(Files.newInputStream(file)))
             {
-                next.restore(in);
+                context.binding.restore(next, in);
             }
         }
         finally
@@ -255,25 +251,26 @@ final class LiveState
 
     ReplicatedStateMachine.Snapshot snapshot() throws IOException
     {
-        if (instance instanceof ManualState manual)
+        if (isManual())
         {
-            return running.manualProof == null ? manual.snapshot() : running.manualProof.snapshot(manual, context);
+            return running.manualVerifier == null ?
+                context.binding.snapshot(instance) : running.manualVerifier.snapshot(instance, context);
         }
         running.checkConstants();
         return context.version == 0 ?
-            OutputStream::flush : context.encoding.state.snapshot(instance, running::instance, LiveState::loaded);
+            OutputStream::flush : context.encoding.state.snapshot(instance, running::instance, this::loaded);
     }
 
-    /** Whether this is a {@link ManualState} that wants its snapshots verified, and {@link ManualProof} cannot. */
+    /** Whether this is a {@code ManualState} that wants its snapshots verified, and {@link ManualVerifier} cannot. */
     boolean isUnverified()
     {
-        final ManualProof proof = running.manualProof;
-        return instance instanceof ManualState manual && manual.needsTrialRestore() &&
-            (proof == null || !proof.note().isEmpty());
+        final ManualVerifier verifier = running.manualVerifier;
+        return isManual() && context.binding.needsTrialRestore(instance) &&
+            (verifier == null || !verifier.note().isEmpty());
     }
 
     /** Explains why the snapshots may be incomplete; usually empty. */
-    String proofNote()
+    String verificationNote()
     {
         return running.note();
     }
@@ -284,9 +281,9 @@ final class LiveState
         running = newest.codeOf(context.version);
         // This also frees the old state before the new one is read.
         instance = running.instance();
-        if (instance instanceof ManualState manual)
+        if (isManual())
         {
-            manual.restore(in);
+            context.binding.restore(instance, in);
         }
         else if (context.version > 0)
         {

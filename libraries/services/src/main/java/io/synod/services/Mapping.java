@@ -6,10 +6,22 @@ import java.util.List;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 
 /** How a member turns JSON into arguments, and results and events into JSON, while one version is active. */
 interface Mapping
 {
+    /** Reads up to the start of the arguments, and returns the name of the method. */
+    static String readName(final JsonParser in) throws IOException, Refusal
+    {
+        final String name = in.nextToken() == JsonToken.START_OBJECT ? in.nextFieldName() : null;
+        if (name == null || in.nextToken() != JsonToken.START_ARRAY)
+        {
+            throw Refusal.wrongShape();
+        }
+        return name;
+    }
+
     /** Whether the version has a method. The other methods take only such a one. */
     boolean has(ServiceMethod method);
 
@@ -17,7 +29,10 @@ interface Mapping
     List<String> parametersOf(ServiceMethod method);
 
     /** Checks a request as a whole, before its arguments are read. */
-    void check(ServiceMethod method, String request) throws IOException, Refusal;
+    default void check(final ServiceMethod method, final String request) throws IOException, Refusal
+    {
+        // Codecs check each value as they read it.
+    }
 
     /** Reads the argument that starts at the current token. */
     Object readArgument(ServiceMethod method, int index, JsonParser in) throws IOException, Refusal;

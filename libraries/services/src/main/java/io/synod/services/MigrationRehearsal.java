@@ -7,7 +7,6 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.support.Causes;
@@ -15,7 +14,7 @@ import io.synod.support.Causes;
 /** Runs an activation's steps on a copy of a service. The copy has a separate context, which reaches no log. */
 final class MigrationRehearsal implements ReplicatedStateMachine.Timers
 {
-    private static final System.Logger LOG = System.getLogger(Service.class.getName());
+    private static final System.Logger LOG = System.getLogger(MigrationRehearsal.class.getName());
 
     private final ServiceCode code;
     private final LiveState live;
@@ -29,7 +28,7 @@ final class MigrationRehearsal implements ReplicatedStateMachine.Timers
         this.code = code;
         this.live = live;
         this.context = context;
-        hasOnUpgrade = overridesOnUpgrade(code.implementation());
+        hasOnUpgrade = code.overrides(context.binding.callbacksType(), "onUpgrade");
     }
 
     /** See {@link io.synod.support.ServiceState#migratedVersion}. */
@@ -40,12 +39,6 @@ final class MigrationRehearsal implements ReplicatedStateMachine.Timers
             return code.version - 1;
         }
         return code.previous == null ? 0 : code.previous.version;
-    }
-
-    private static boolean overridesOnUpgrade(final Class<?> type)
-    {
-        return ServiceCallbacks.class.isAssignableFrom(type) && Stream.of(type.getMethods()).noneMatch(
-            each -> each.getName().equals("onUpgrade") && each.getDeclaringClass() == ServiceCallbacks.class);
     }
 
     /** Explains why the pending migration is not tried; empty if it is, or if there is none. */
@@ -125,7 +118,7 @@ final class MigrationRehearsal implements ReplicatedStateMachine.Timers
     {
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         context.writeTo(new DataOutputStream(bytes));
-        final ReplicatedContext copy = new ReplicatedContext(name -> {});
+        final ReplicatedContext copy = context.binding.newContext(name -> {});
         copy.version = context.version;
         copy.encoding = context.encoding;
         copy.restore(new DataInputStream(new ByteArrayInputStream(bytes.toByteArray())));

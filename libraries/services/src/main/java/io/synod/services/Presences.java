@@ -16,8 +16,6 @@ import io.synod.services.events.EventQuery;
 /** The presences that clients hold. Each is a timer that renewals postpone. */
 final class Presences
 {
-    static final long MIN_TIMEOUT_MS = 1000;
-    static final long MAX_TIMEOUT_MS = 3_600_000;
     static final int MAX_COUNT = 100_000;
 
     /** A timer that fires later than this has waited for a leader, and so has any renewal. */
@@ -85,8 +83,8 @@ final class Presences
 
     private void hold(final String name, final String key, final long timeoutMs, final long timeNs) throws Refusal
     {
-        if (name.isEmpty() || name.length() > EventQuery.MAX_KEY_LENGTH || timeoutMs < MIN_TIMEOUT_MS ||
-            timeoutMs > MAX_TIMEOUT_MS)
+        if (name.isEmpty() || name.length() > EventQuery.MAX_KEY_LENGTH ||
+            timeoutMs < PresenceCommands.MIN_TIMEOUT_MS || timeoutMs > PresenceCommands.MAX_TIMEOUT_MS)
         {
             throw new Refusal(Refusal.MALFORMED, "a presence needs a name of 1 to " + EventQuery.MAX_KEY_LENGTH +
                 " characters, and a timeout from 1 second to 1 hour");

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.services;
 
+import java.util.Set;
+
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 
@@ -22,6 +24,11 @@ final class Refusal extends Exception
     static final String FAILED = "@failed";
 
     private static final long serialVersionUID = 1;
+    private static final int MAX_MESSAGE_LENGTH = 4000;
+
+    /** The JIT compiler drops the messages of these exceptions in hot code, so members would disagree about them. */
+    private static final Set<Class<?>> THROWN_BY_JVM = Set.of(NullPointerException.class, ArithmeticException.class,
+        ArrayIndexOutOfBoundsException.class, ArrayStoreException.class, ClassCastException.class);
 
     final String code;
     /** The fields of a declared exception, as a JSON object; null if there are none. */
@@ -46,10 +53,29 @@ final class Refusal extends Exception
             "If it has been retired, upgrade this client");
     }
 
+    static Refusal wrongShape()
+    {
+        return new Refusal(Refusal.MALFORMED, "a request must have the form {\"method\":[arguments]}");
+    }
+
     static Refusal ofArgument(final ServiceMethod method, final int index, final String type, final String why)
     {
         return new Refusal(
             MALFORMED, "argument " + (index + 1) + " of " + method.name + " is not a valid " + type + why);
+    }
+
+    static String describe(final Throwable thrown)
+    {
+        final String message = thrown == null ? null : messageOf(thrown);
+        return (thrown == null ? "" : thrown.getClass().getSimpleName()) + (message == null ? "" : ": " + message);
+    }
+
+    /** Returns a message that is the same on all members; null if there is none. */
+    static String messageOf(final Throwable thrown)
+    {
+        final String message = THROWN_BY_JVM.contains(thrown.getClass()) ? null : thrown.getMessage();
+        return message != null && message.length() > MAX_MESSAGE_LENGTH ?
+            message.substring(0, MAX_MESSAGE_LENGTH) + "..." : message;
     }
 
     /** Returns the exception for the caller. */

@@ -23,8 +23,11 @@ import io.synod.services.events.EventQuery;
 import io.synod.services.json.JsonOutput;
 import io.synod.services.json.Schema;
 
-/** The {@link ServiceContext}, and the replicated state that Synod keeps for a service besides its fields. */
-final class ReplicatedContext implements ServiceContext
+/**
+ * The replicated state that Synod keeps for a service besides its fields. It has the methods of {@code ServiceContext},
+ * so that the subclass from {@link Binding#newContext} only has to name that interface.
+ */
+abstract class ReplicatedContext
 {
     private static final long DEFAULT_EVENT_BYTES = 16 << 20;
     private static final byte[] TO_ALL = {};
@@ -36,6 +39,7 @@ final class ReplicatedContext implements ServiceContext
         IDLE, READING, CHANGING
     }
 
+    final Binding binding;
     final DigestChain digest = new DigestChain();
     final EventBuffer events = new EventBuffer(DEFAULT_EVENT_BYTES);
     final NamedTimers timers = new NamedTimers(0);
@@ -65,21 +69,22 @@ final class ReplicatedContext implements ServiceContext
     private long generators;
     private Random random;
 
-    ReplicatedContext(final Consumer<String> onPresenceEnded)
+    protected ReplicatedContext(final Binding binding, final Consumer<String> onPresenceEnded)
     {
+        this.binding = binding;
         presences = new Presences(onPresenceEnded);
     }
 
     /**
-     * Whether the active version was activated by members that all run release 1.0 or later. Until then, responses,
-     * digests and snapshots must be those of release 0.3.0. Only an activation or a restore changes this.
+     * Whether the active version has format 2. Until then, responses, digests and snapshots must be those of format 1.
+     * Only an activation or a restore changes this.
      */
     boolean isFormat2()
     {
         return version > 0 && encoding.isFormat2;
     }
 
-    /** Whether a version is active that members of release 0.3.0 may run. Any thread may ask. */
+    /** Whether a version of format 1 is active. Any thread may ask. */
     boolean isFormat1()
     {
         return version > 0 && !isFormat2();
@@ -134,20 +139,17 @@ final class ReplicatedContext implements ServiceContext
         }
     }
 
-    @Override
     public Instant now()
     {
         require(Phase.READING, "now");
         return Instant.ofEpochSecond(0, timeNs);
     }
 
-    @Override
     public long sequence()
     {
         return lastSequence;
     }
 
-    @Override
     public long newId()
     {
         require(Phase.CHANGING, "newId");
@@ -156,7 +158,6 @@ final class ReplicatedContext implements ServiceContext
         return generators;
     }
 
-    @Override
     public Optional<Caller> caller()
     {
         require(Phase.READING, "caller");
@@ -168,13 +169,11 @@ final class ReplicatedContext implements ServiceContext
         return Optional.ofNullable(caller);
     }
 
-    @Override
     public int version()
     {
         return version;
     }
 
-    @Override
     public Random random()
     {
         require(Phase.CHANGING, "random");
@@ -186,13 +185,11 @@ final class ReplicatedContext implements ServiceContext
         return random;
     }
 
-    @Override
     public void emit(final String key, final Object event)
     {
         add(EventQuery.keyBytes(key), event);
     }
 
-    @Override
     public void broadcast(final Object event)
     {
         add(TO_ALL, event);
@@ -222,7 +219,6 @@ final class ReplicatedContext implements ServiceContext
         digest.add(json, json.length);
     }
 
-    @Override
     public void schedule(final String name, final Instant deadline, final Object payload)
     {
         require(Phase.CHANGING, "schedule");
@@ -243,7 +239,6 @@ final class ReplicatedContext implements ServiceContext
         }
     }
 
-    @Override
     public void cancel(final String name)
     {
         require(Phase.CHANGING, "cancel");
@@ -253,7 +248,6 @@ final class ReplicatedContext implements ServiceContext
         }
     }
 
-    @Override
     public boolean isPresent(final String name)
     {
         return presences.has(name);
@@ -264,7 +258,7 @@ final class ReplicatedContext implements ServiceContext
     {
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         presences.writeTo(new DataOutputStream(bytes));
-        final ReplicatedContext copy = new ReplicatedContext(name -> {});
+        final ReplicatedContext copy = binding.newContext(name -> {});
         copy.version = version;
         copy.lastSequence = lastSequence;
         copy.presences.restore(new DataInputStream(new ByteArrayInputStream(bytes.toByteArray())));

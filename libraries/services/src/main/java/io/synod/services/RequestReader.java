@@ -17,7 +17,6 @@ import io.synod.services.json.JsonText;
 import io.synod.services.json.Mappers;
 import io.synod.services.json.PlainJson;
 import io.synod.services.json.Schema;
-import io.synod.services.json.UnknownParts;
 
 /**
  * Decodes the requests that one version of a service accepts. A request is a JSON object with the method as its only
@@ -30,18 +29,17 @@ final class RequestReader
 
     private static final JsonFactory PARSERS = Mappers.forRequests().getFactory();
 
-    private static final Mapping PRESENCES = new ReleasedMapping(
-        ServiceInterface.of(PresenceCommands.class), ServiceInterface.of(PresenceCommands.class).schema);
+    private static final Mapping PRESENCES =
+        new JacksonMapping(ServiceInterface.PRESENCE, ServiceInterface.PRESENCE.schema);
     /** Stands for bytes that are not UTF-8. */
     private static final char REPLACEMENT = 0xFFFD;
 
     static
     {
-        final ServiceInterface presence = ServiceInterface.of(PresenceCommands.class);
-        PRESENCE = new RequestReader(presence, presence.schema, PRESENCES);
+        PRESENCE = new RequestReader(ServiceInterface.PRESENCE, ServiceInterface.PRESENCE.schema, PRESENCES);
     }
 
-    /** A decoded request. {@code checksCaller} is whether its method has {@link ChecksCaller} in this version. */
+    /** A decoded request. {@code checksCaller} is whether its method has {@code ChecksCaller} in this version. */
     @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
     record Call(ServiceMethod method, Object[] arguments, boolean checksCaller)
     {
@@ -58,8 +56,8 @@ final class RequestReader
     {
         isFormat2 = schema.has(Schema.FORMAT);
         service.methods.values().stream().filter(mapping::has).forEach(method ->
-            methods.put(method.name, new Active(method, mapping, schema.has(CallerStamps.elementOf(method.name)))));
-        ServiceInterface.of(PresenceCommands.class).methods.values()
+            methods.put(method.name, new Active(method, mapping, schema.has(ServiceMethod.callerElementOf(method.name)))));
+        ServiceInterface.PRESENCE.methods.values()
             .forEach(method -> methods.put(method.name, new Active(method, PRESENCES, false)));
     }
 
@@ -103,7 +101,11 @@ final class RequestReader
         final String request = isFormat2 ? JsonText.unescapeSurrogates(text) : text;
         try (JsonParser in = PARSERS.createParser(request))
         {
-            final Active active = find(readName(in));
+            final Active active = find(Mapping.readName(in));
+            if (active.mapping instanceof ShapeMapping)
+            {
+                FormatMarks.refuseJacksonForm(request);
+            }
             active.mapping.check(active.method, request);
             final Object[] arguments = new Object[active.method.parameters.size()];
             for (int i = 0; i < arguments.length; i++)
@@ -120,7 +122,7 @@ final class RequestReader
             }
             if (in.nextToken() != JsonToken.END_OBJECT || in.nextToken() != null)
             {
-                throw wrongShape();
+                throw Refusal.wrongShape();
             }
             return new Call(active.method, arguments, active.checksCaller);
         }
@@ -138,17 +140,6 @@ final class RequestReader
             " near line " + json.getLocation().getLineNr() + ", column " + json.getLocation().getColumnNr() : "";
     }
 
-    /** Reads up to the start of the arguments, and returns the name of the method. */
-    static String readName(final JsonParser in) throws IOException, Refusal
-    {
-        final String name = in.nextToken() == JsonToken.START_OBJECT ? in.nextFieldName() : null;
-        if (name == null || in.nextToken() != JsonToken.START_ARRAY)
-        {
-            throw wrongShape();
-        }
-        return name;
-    }
-
     private Active find(final String name) throws Refusal
     {
         final Active active = methods.get(name);
@@ -159,7 +150,7 @@ final class RequestReader
         }
         if (active == null)
         {
-            throw Refusal.inactive("the method " + UnknownParts.abridged(name));
+            throw Refusal.inactive("the method " + JsonText.abridged(name));
         }
         return active;
     }
@@ -168,10 +159,5 @@ final class RequestReader
     {
         return new Refusal(Refusal.MALFORMED,
             active.method.name + " takes the arguments " + active.mapping.parametersOf(active.method));
-    }
-
-    private static Refusal wrongShape()
-    {
-        return new Refusal(Refusal.MALFORMED, "a request must have the form {\"method\":[arguments]}");
     }
 }

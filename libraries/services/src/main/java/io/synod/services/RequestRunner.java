@@ -16,19 +16,9 @@ import io.synod.services.calls.CodecException;
 import io.synod.services.events.EventQuery;
 import io.synod.services.json.JsonOutput;
 
-/**
- * Executes a service's requests, and writes their responses. A response is
- * <code>{"sequence":7,"result":70}</code>, without a result for a void method, or
- * <code>{"sequence":7,"error":"Overdrawn","message":"ann has 20"}</code>.
- */
+/** Executes a service's requests, and writes their {@link Responses}. */
 final class RequestRunner
 {
-    static final SerializedString SEQUENCE = new SerializedString("sequence");
-    static final SerializedString RESULT = new SerializedString("result");
-    static final String ERROR = "error";
-    static final String MESSAGE = "message";
-    static final String FIELDS = "fields";
-
     /** Even in UTF-8, and with a message, that fits a response. */
     private static final int MAX_FIELDS_LENGTH = 256 << 10;
     private static final String NOT_UNDONE =
@@ -139,7 +129,7 @@ final class RequestRunner
     private int execute(final Object state, final RequestReader.Call call, final long sequence, final long timeNs)
         throws Refusal
     {
-        final boolean isPresence = call.method().method.getDeclaringClass() == PresenceCommands.class;
+        final boolean isPresence = call.method().isOfPresence();
         final Object result = isPresence ? context.presences.execute(call, timeNs) : invoke(state, call);
         return writeResult(call.method(), result, sequence);
     }
@@ -194,7 +184,7 @@ final class RequestRunner
         }
         if (call.checksCaller())
         {
-            if (caller == null && CallerStamps.isWithheld(bytes, length))
+            if (caller == null && FormatMarks.isCallerWithheld(bytes, length))
             {
                 throw new Refusal(Refusal.INACTIVE, "a new version was activated while the call was sent: retry it");
             }
@@ -242,7 +232,7 @@ final class RequestRunner
                 throw refusalFor(call.method(), declared, ex);
             }
             failures.add(call.method().name, ex);
-            throw new Refusal(Refusal.FAILED, call.method().name + " threw " + Failures.describe(ex) +
+            throw new Refusal(Refusal.FAILED, call.method().name + " threw " + Refusal.describe(ex) +
                 (call.method().isCommand ? NOT_UNDONE : ""));
         }
     }
@@ -256,7 +246,7 @@ final class RequestRunner
             {
                 throw new IOException("its fields have more than " + MAX_FIELDS_LENGTH + " characters in JSON");
             }
-            return new Refusal(declared.getSimpleName(), Failures.messageOf(thrown), fields);
+            return new Refusal(declared.getSimpleName(), Refusal.messageOf(thrown), fields);
         }
         catch (final IOException | RuntimeException ex)
         {
@@ -274,7 +264,7 @@ final class RequestRunner
             final JsonGenerator out = begin(sequence);
             if (!method.isVoid())
             {
-                out.writeFieldName(RESULT);
+                out.writeFieldName(Responses.RESULT);
                 context.encoding.writeResult(method, result, out);
             }
             out.writeEndObject();
@@ -305,11 +295,11 @@ final class RequestRunner
     {
         error = refusal.code;
         final JsonGenerator out = begin(sequence);
-        out.writeStringField(ERROR, error);
-        out.writeStringField(MESSAGE, message);
+        out.writeStringField(Responses.ERROR, error);
+        out.writeStringField(Responses.MESSAGE, message);
         if (refusal.fields != null)
         {
-            out.writeFieldName(FIELDS);
+            out.writeFieldName(Responses.FIELDS);
             out.writeRawValue(refusal.fields);
         }
         out.writeEndObject();
@@ -320,7 +310,7 @@ final class RequestRunner
     {
         final JsonGenerator out = output.begin();
         out.writeStartObject();
-        out.writeFieldName(SEQUENCE);
+        out.writeFieldName(Responses.SEQUENCE);
         out.writeNumber(sequence);
         return out;
     }

@@ -1,31 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.services;
 
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import io.synod.OrderedLog;
 import io.synod.ReplicatedStateMachine;
 import io.synod.StateLimit;
 import io.synod.StateTable;
-import io.synod.SynodException;
 import io.synod.Versioned;
 import io.synod.annotation.Internal;
 import io.synod.failure.Reason;
-import io.synod.services.json.Schema;
 import io.synod.support.ServiceBuild;
 import io.synod.support.ServiceState;
-import io.synod.support.upgrade.PreviousSchemas;
 
 /**
  * A state machine that runs a plain Java class. Synod encodes its calls, takes its snapshots and compares its state.
@@ -49,35 +42,12 @@ import io.synod.support.upgrade.PreviousSchemas;
  */
 public final class Service<S> implements ReplicatedStateMachine, Versioned
 {
-    private final ReplicatedContext context = new ReplicatedContext(this::onPresenceEnded);
-    private final Failures failures = new Failures();
-    private final RequestRunner runner = new RequestRunner(context, failures);
-    private final CallerStamps stamps;
-    private final ServiceRights rights;
-    private final ServiceCode code;
-    private final LiveState state;
-    private final ServiceHeap heap = new ServiceHeap(context.quota);
-    private final MigrationRehearsal rehearsal;
-    private final WholeState whole;
-    private final CodeWatch codeWatch;
-    private boolean isStarted;
-    private boolean isLimitTaken;
-    private long activatedNs;
+    private final ServiceMachine machine;
 
     private Service(final Class<?> service, final Function<ServiceContext, ? extends S> factory)
     {
-        code = new ServiceCode(Objects.requireNonNull(service, "service must not be null"), factory, context);
-        state = new LiveState(code, context, failures);
-        stamps = new CallerStamps(code.type.schema, context::isFormat1);
-        rights = new ServiceRights(stamps, heap);
-        rehearsal = new MigrationRehearsal(code, state, context);
-        codeWatch = new CodeWatch(code, context, this::digest, this::hashState);
-        whole = new WholeState(state, context, failures, heap, rehearsal, codeWatch);
-    }
-
-    private long hashState()
-    {
-        return whole.hashIfSmall();
+        machine = new ServiceMachine(ApiBinding.INSTANCE, Objects.requireNonNull(service, "service must not be null"),
+            context -> factory.apply((ServiceContext)context));
     }
 
     /**
@@ -113,7 +83,7 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     public static Service<?> fromJar(final Path jar, final String service, final String implementation)
     {
         final Class<?> type = JarLoader.load(jar, service);
-        return new Service<>(type, Constructors.factoryOf(type, JarLoader.load(jar, implementation)));
+        return new Service<>(type, ApiBinding.factoryOf(type, JarLoader.load(jar, implementation)));
     }
 
     /**
@@ -134,7 +104,7 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
      */
     public static <T> byte[] encode(final Class<T> service, final ServiceClient.Action<T> call)
     {
-        return CallCodec.of(service).bytesOf(call);
+        return AnnotationReader.stubOf(service).recordAction(call::run).requestOrThrow();
     }
 
     /**
@@ -145,9 +115,7 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
      */
     public Service<S> withVersion(final int version)
     {
-        checkSetting("version", version, code.oldestVersion, MAX_VERSION);
-        ServiceCode.checkOrder(code.previous, version);
-        code.version = version;
+        machine.setVersion(version);
         return this;
     }
 
@@ -163,13 +131,8 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
      */
     public Service<S> replacing(final Service<?> previous, final Migration migration)
     {
-        checkNotStarted();
-        code.replace(Objects.requireNonNull(previous, "previous must not be null").code,
-            Objects.requireNonNull(migration, "migration must not be null"));
-        for (ServiceCode older = code.previous; older != null; older = older.previous)
-        {
-            stamps.add(older.type.schema);
-        }
+        machine.replace(Objects.requireNonNull(previous, "previous must not be null").machine,
+            Objects.requireNonNull(migration, "migration must not be null")::plan);
         return this;
     }
 
@@ -182,8 +145,7 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
      */
     public Service<S> withOldestVersion(final int version)
     {
-        checkSetting("oldestVersion", version, 1, code.version);
-        code.oldestVersion = version;
+        machine.setOldestVersion(version);
         return this;
     }
 
@@ -198,8 +160,7 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
      */
     public Service<S> withUncheckedReplayUntil(final Instant time)
     {
-        checkNotStarted();
-        codeWatch.uncheckedUntil = Objects.requireNonNull(time, "time must not be null");
+        machine.acceptUncheckedReplayUntil(Objects.requireNonNull(time, "time must not be null"));
         return this;
     }
 
@@ -212,8 +173,7 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
      */
     public Service<S> withEventBuffer(final int bytes)
     {
-        checkSetting("bytes", bytes, 1, Integer.MAX_VALUE);
-        context.events.capacity(bytes);
+        machine.setEventBuffer(bytes);
         return this;
     }
 
@@ -228,21 +188,7 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
      */
     public Service<S> withHeapLimit(final long bytes, final String... allowedMethods)
     {
-        checkNotStarted();
-        if (bytes < 1 || code.type.state == null)
-        {
-            throw new IllegalArgumentException(bytes < 1 ? "bytes=" + bytes + " must be at least 1" :
-                "Synod cannot measure a ManualState: check its size in its commands");
-        }
-        final Class<?> service = code.type.service.type;
-        for (final String name : allowedMethods)
-        {
-            if (Stream.of(service.getMethods()).noneMatch(method -> method.getName().equals(name)))
-            {
-                throw new IllegalArgumentException(service.getSimpleName() + " has no method '" + name + "'");
-            }
-        }
-        heap.limit(bytes, List.of(allowedMethods));
+        machine.setHeapLimit(bytes, List.of(allowedMethods));
         return this;
     }
 
@@ -256,39 +202,8 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
      */
     public Service<S> withStrictStaticFields()
     {
-        checkNotStarted();
-        if (code.type.state == null)
-        {
-            throw new IllegalArgumentException("Synod does not inspect the fields of a ManualState");
-        }
-        code.isStrict = true;
+        machine.checkStaticFieldsStrictly();
         return this;
-    }
-
-    private void checkStaticFields()
-    {
-        final String change = code.codeOf(context.version).isStrict ? code.staticChange() : null;
-        if (change != null)
-        {
-            throw new IllegalStateException(change);
-        }
-    }
-
-    private void checkNotStarted()
-    {
-        if (isStarted)
-        {
-            throw new SynodException(Reason.MISUSE, "the service has started: configure it before the node starts");
-        }
-    }
-
-    private void checkSetting(final String name, final int value, final int least, final int greatest)
-    {
-        checkNotStarted();
-        if (value < least || value > greatest)
-        {
-            throw new IllegalArgumentException(name + "=" + value + " must be from " + least + " to " + greatest);
-        }
     }
 
     /**
@@ -299,146 +214,57 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     @SuppressWarnings("unchecked")
     public S state()
     {
-        try
-        {
-            return (S)state.asNewest();
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex.getMessage(), ex);
-        }
+        return (S)machine.state();
     }
 
     @Override
     public void onStart(final Timers timers)
     {
-        if (isStarted)
-        {
-            throw new SynodException(Reason.MISUSE, "this service has been started before: call Service.of again");
-        }
-        isStarted = true;
-        if (!isLimitTaken)
-        {
-            timers.onLimitHidden();
-        }
-        context.timers.start(timers);
-        context.presences.start(timers);
-        state.start();
+        machine.onStart(timers);
     }
 
     @Override
     public void onCommand(final ReplicatedStateMachine.Command command, final Reply reply)
     {
-        try
-        {
-            runner.onCommand(state.instance(), command, reply);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
-        checkStaticFields();
-        whole.onCommand(command.length(), command.timeNs());
+        machine.onCommand(command, reply);
     }
 
     @Override
     public void onQuery(final ReplicatedStateMachine.Query query, final Reply reply)
     {
-        try
-        {
-            runner.onQuery(state.instance(), query, reply);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        machine.onQuery(query, reply);
     }
 
     @Override
     public void onTimer(final long timerId, final long timeNs)
     {
-        context.enter(ReplicatedContext.Phase.CHANGING, timeNs);
-        final NamedTimers.Timer timer = context.timers.take(timerId);
-        if (timer == null)
-        {
-            context.presences.onTimer(timerId, timeNs);
-        }
-        else
-        {
-            try
-            {
-                callbacks().onTimer(context.encoding.readTimer(timer.payload()));
-            }
-            catch (final IOException | RuntimeException ex)
-            {
-                onCallbackFailed("onTimer", ex);
-            }
-        }
-        context.exit();
-        checkStaticFields();
+        machine.onTimer(timerId, timeNs);
     }
 
     @Internal
     @Override
     public boolean onTimerSkipped(final long timerId)
     {
-        return context.isFormat2() &&
-            (context.timers.take(timerId) != null || context.presences.onTimerSkipped(timerId));
-    }
-
-    private void onPresenceEnded(final String name)
-    {
-        try
-        {
-            callbacks().onPresenceEnded(name);
-        }
-        catch (final RuntimeException ex)
-        {
-            onCallbackFailed("onPresenceEnded", ex);
-        }
-    }
-
-    private void onCallbackFailed(final String method, final Exception thrown)
-    {
-        failures.add(method, thrown);
-        context.digest.add(method.hashCode());
-    }
-
-    @SuppressWarnings("unchecked")
-    private ServiceCallbacks<Object> callbacks()
-    {
-        return state.instance() instanceof ServiceCallbacks<?> callbacks ?
-            (ServiceCallbacks<Object>)callbacks : new NoCallbacks();
-    }
-
-    private static final class NoCallbacks implements ServiceCallbacks<Object>
-    {
+        return machine.onTimerSkipped(timerId);
     }
 
     @Override
     public void onRestored(final long timeNs)
     {
-        if (context.version > 0)
-        {
-            // Listeners may have seen events after the backup, whose positions must not be used again.
-            context.events.skipTo(timeNs);
-            context.enter(ReplicatedContext.Phase.CHANGING, timeNs);
-            callbacks().onRestored();
-            context.exit();
-        }
+        machine.onRestored(timeNs);
     }
 
     @Override
     public int version()
     {
-        return code.version;
+        return machine.version();
     }
 
     @Internal
     @Override
     public byte[] schema()
     {
-        return code.schema().toBytes();
+        return machine.schema();
     }
 
     /**
@@ -451,9 +277,7 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     @Override
     public ServiceBuild serviceBuild()
     {
-        return new ServiceBuild(codeWatch.remark(), code.oldestRunnable(),
-            new Blueprint(code.type.service.type, code.implementation(), code.version), new PreviousSchemas(
-            code.schemaOf110().toBytes(), code.baseSchema().toBytes(), code.schemaOf100().toBytes()));
+        return machine.build(new Blueprint(machine.service(), machine.implementation(), machine.version()));
     }
 
     private record Blueprint(Class<?> service, Class<?> implementation, int version) implements ServiceBuild.Blueprint
@@ -461,7 +285,7 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
         @Override
         public Service<?> create()
         {
-            return new Service<>(service, Constructors.factoryOf(service, implementation)).withVersion(version);
+            return new Service<>(service, ApiBinding.factoryOf(service, implementation)).withVersion(version);
         }
     }
 
@@ -469,97 +293,61 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     @Override
     public void onActivation(final int version, final byte[] schema, final long timeNs)
     {
-        state.activate(version, context.takeActivatedCode(Schema.parse(schema)));
-        codeWatch.onActive(version);
-        if (context.version == 0)
-        {
-            // So a position from another log is reported, instead of being mistaken for one of this log.
-            context.events.skipTo(timeNs);
-        }
-        activatedNs = timeNs;
+        machine.onActivation(version, schema, timeNs);
     }
 
     @Override
     public void onVersion(final int version)
     {
-        context.version = version;
+        machine.onVersion(version);
     }
 
     @Override
     public void onUpgrade(final int version)
     {
-        try
-        {
-            state.upgrade(version, activatedNs);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException("the migration to version " + version + " fails: " + ex.getMessage(), ex);
-        }
+        machine.onUpgrade(version);
     }
 
     @Override
     public long digest()
     {
-        return context.digest.value() + (state.instance() instanceof ManualState manual ? manual.digest() : 0);
+        return machine.digest();
     }
 
     @Override
     public boolean needsTrialRestore()
     {
-        return state.isUnverified();
+        return machine.needsTrialRestore();
     }
 
     @Override
     public Snapshot snapshot()
     {
-        try
-        {
-            return ServiceSnapshot.take(context, state);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex.getMessage(), ex);
-        }
+        return machine.snapshot();
     }
 
     @Override
     public void restore(final InputStream in) throws IOException
     {
-        ServiceSnapshot.restoreContext(new DataInputStream(in), context, code::encodingOf);
-        state.restore(in);
-        codeWatch.onActive(context.version);
+        machine.restore(in);
     }
 
-    @Override
     @Internal
+    @Override
     public ServiceState serviceState()
     {
-        return whole;
+        return machine.serviceState();
     }
 
     @Override
     public StateLimit limit()
     {
-        // The replica thread may call this for each command, and must then only read.
-        if (!isLimitTaken)
-        {
-            isLimitTaken = true;
-        }
-        return rights;
+        return machine.limit();
     }
 
     @Override
     public List<StateTable> tables()
     {
-        final String name = code.type.service.type.getSimpleName();
-        return List.of(new StateTable("Service " + name,
-            List.of("Timers", "Presences", "Events kept", "Failures since startup", "Last failure", "Idempotency keys",
-                "Size in the heap"),
-            List.of(Stream.of(context.timers.all().size(), context.presences.count(), context.events.count(),
-                failures.count(), failures.last(), context.outcomes.count(), whole.size())
-                .map(String::valueOf).toList()),
-            Stream.of(state.proofNote(), rehearsal.note()).filter(note -> !note.isEmpty())
-                .collect(Collectors.joining(" "))), runner.counts.table(name));
+        return machine.tables();
     }
 }

@@ -19,10 +19,12 @@ import io.synod.services.calls.Codecs;
 import io.synod.services.json.Schema;
 import io.synod.services.json.StateClass;
 import io.synod.services.json.TypeScan;
+import io.synod.services.state.Format1State;
 import io.synod.services.state.NewComponents;
 import io.synod.services.state.PayloadCodec;
 import io.synod.services.state.StateCodec;
 import io.synod.services.state.StateTypes;
+import io.synod.services.state.UnshapedClasses;
 import io.synod.services.types.ClassCache;
 import io.synod.services.types.Origin;
 import io.synod.services.types.Shapes;
@@ -41,13 +43,12 @@ final class ServiceClass
     /** Null if the service has no timers. */
     final JavaType timerType;
 
-    /** Null if the class implements {@link ManualState}. */
+    /** Null if the class implements {@code ManualState}. */
     final StateClass state;
 
     final StateTypes stored;
 
-    /** What release 1.0.0 derives from the same classes, without the fields that it refuses. */
-    final Schema released;
+    final UnshapedSchema unshaped;
 
     private final Codec timerJson;
     private final List<Class<?>> classes;
@@ -58,33 +59,35 @@ final class ServiceClass
     }
 
     private ServiceClass(
-        final Class<?> type, final Class<?> implementation, final Supplier<?> instances, final Origin.Basis basis)
+        final Binding binding,
+        final Class<?> type,
+        final Class<?> implementation,
+        final Supplier<?> instances,
+        final Origin.Basis basis)
     {
         final TypeScan scan = new TypeScan();
-        service = new ServiceInterface(type, scan, basis);
+        service = new ServiceInterface(type, binding.annotations(), scan, basis);
         final TypeFactory types = TypeFactory.defaultInstance();
         final JavaType[] payloads =
-            types.findTypeParameters(types.constructType(implementation), ServiceCallbacks.class);
+            types.findTypeParameters(types.constructType(implementation), binding.callbacksType());
         timerType = payloads.length == 0 || payloads[0].hasRawClass(Void.class) ? null : payloads[0];
         if (timerType != null)
         {
             scan.add(TIMER, scan.scanOrName(timerType, "ServiceCallbacks of " + implementation.getSimpleName()));
         }
-        final boolean isManual = ManualState.class.isAssignableFrom(implementation);
+        final boolean isManual = binding.manualType().isAssignableFrom(implementation);
         scan.add(Schema.STATE, isManual ? "ManualState" : "fields");
         final Object instance = isManual ? null : instances.get();
-        final Shapes shapes = AdapterRules.shapesOf(basis, type, implementation);
-        state = isManual ? null : scan.scanState(instance, ServiceContext.class, shapes);
-        stored = StateTypes.of(instance, ServiceContext.class, timerType, scan, shapes);
+        final Shapes shapes = binding.annotations().shapesOf(basis, type, implementation);
+        state = isManual ? null : scan.scanState(instance, binding.contextType(), shapes);
+        stored = StateTypes.of(instance, binding.contextType(), timerType, scan, shapes, UnshapedClasses::of);
         timerJson = timerType == null ? null : Codecs.ofClient(shapes).of(timerType, "ServiceCallbacks");
         service.methods.values().forEach(method -> addDetails(method, scan));
         service.warnOfRefusals();
         warnOfRefusal();
         classes = Stream.concat(scan.classes().stream(), service.mapping.codecs.classes().stream()).distinct().toList();
         scan.add(Schema.FORMAT, "2");
-        final Schema unshaped =
-            PayloadCodec.isNeeded(stored) ? scan.schema().with(PayloadCodec.ELEMENT, "") : scan.schema();
-        released = stored.in(unshaped).addTo(unshaped);
+        unshaped = new UnshapedSchema(service, stored, scan.schema());
         if (stored.refusal == null)
         {
             scan.add(Schema.SHAPES, "");
@@ -94,7 +97,7 @@ final class ServiceClass
         }
         else
         {
-            unshaped.elements().forEach(scan::add);
+            JsonTimers.withElement(scan.schema(), stored).elements().forEach(scan::add);
         }
         if (!isManual)
         {
@@ -103,32 +106,26 @@ final class ServiceClass
         schema = stored.addTo(scan.schema());
     }
 
-    /** Only classes that an earlier release accepts can be running already, and must keep starting. */
+    /** Only classes that fit an unshaped version can be running already, and must keep starting. */
     private void warnOfRefusal()
     {
-        if (stored.refusal != null && !service.isReleased)
+        if (stored.refusal != null && !service.fitsUnshaped)
         {
             throw new IllegalArgumentException(stored.refusal);
         }
         if (stored.refusal != null)
         {
-            System.getLogger(Service.class.getName()).log(System.Logger.Level.WARNING, "all snapshots of the service " +
+            System.getLogger(ServiceClass.class.getName()).log(System.Logger.Level.WARNING, "all snapshots of the service " +
                 service.type.getSimpleName() + " will fail, and its log will grow: " + stored.refusal);
         }
     }
 
-    /** Whether release 1.0.0 accepts the interface and the state. */
-    boolean isReleased()
-    {
-        return service.isReleased && stored.isReleased();
-    }
-
     private static void addDetails(final ServiceMethod method, final TypeScan scan)
     {
-        if (method.released != null &&
-            method.released.parameters().stream().anyMatch(parameter -> parameter.type().isContainerType()))
+        if (method.unshaped != null &&
+            method.unshaped.parameters().stream().anyMatch(parameter -> parameter.type().isContainerType()))
         {
-            scan.addDetail(method.element, method.released.parameters().stream()
+            scan.addDetail(method.element, method.unshaped.parameters().stream()
                 .map(parameter -> TypeScan.nameOf(parameter.type())).collect(Collectors.joining(", ", "(", ")")));
         }
         for (final Class<?> exception : method.method.getExceptionTypes())
@@ -139,10 +136,14 @@ final class ServiceClass
 
     /** {@code instances} creates an instance to inspect, if one is needed. */
     static ServiceClass of(
-        final Class<?> type, final Class<?> implementation, final Supplier<?> instances, final Origin.Basis basis)
+        final Binding binding,
+        final Class<?> type,
+        final Class<?> implementation,
+        final Supplier<?> instances,
+        final Origin.Basis basis)
     {
-        return KNOWN.get(implementation)
-            .computeIfAbsent(new Key(type, basis), key -> new ServiceClass(type, implementation, instances, basis));
+        return KNOWN.get(implementation).computeIfAbsent(
+            new Key(type, basis), key -> new ServiceClass(binding, type, implementation, instances, basis));
     }
 
     /**
@@ -159,10 +160,10 @@ final class ServiceClass
         }
         final List<String> changes = new ArrayList<>(active.has(Schema.SHAPES) ?
             schema.changesSince(active.forComparisonWith(schema)) :
-            released.changesSince(active.inRelease100().without(PayloadCodec.ELEMENT::equals)));
+            unshaped.changesSince(active));
         stored.in(active).uninitializedSince(active).forEach(field -> changes.add(
             field + " is new, but its class has no constructor without parameters that could initialize it"));
-        // Release 0.3.0 has accepted such components, and its logs must still replay.
+        // Format 1 accepts such components, and its logs must still replay.
         if (active.has(Schema.FORMAT))
         {
             changes.addAll(newRequiredComponents(active));
@@ -177,8 +178,7 @@ final class ServiceClass
             throw new SynodException(Reason.INVALID_CONFIG, name + " is incompatible with version " + version +
                 " in the log: " + String.join("; ", changes) + ". Let the code of that version run until a new " +
                 "one is active, with withVersion(...).replacing(...), and keep it as long as 'synod status' says" +
-                (active.has(Schema.SHAPES) || isReleased() ? "" : ". If you have only added a field whose type " +
-                    "needs release 1.1.0, first activate a new version without that field"));
+                (active.has(Schema.SHAPES) ? "" : unshaped.advice()));
         }
         final List<String> additions = additionsSince(active);
         if (version >= ownVersion && !additions.isEmpty())
@@ -208,23 +208,24 @@ final class ServiceClass
 
     private List<String> additionsSince(final Schema active)
     {
-        final Schema needed = active.has(Schema.SHAPES) ? schema.inRelease110().forComparisonWith(active) :
-            active.has(Schema.FORMAT) ? released : released.inFormat1();
-        final List<String> additions =
-            needed.additionsSince(active).stream().map(Schema::subjectOf).distinct().toList();
-        if (!additions.isEmpty() || active.has(Schema.SHAPES) || isReleased())
+        if (!active.has(Schema.SHAPES))
         {
-            return additions;
+            return unshaped.additionsSince(active);
         }
-        final List<String> methods = service.methods.values().stream().filter(method -> method.released == null)
-            .map(method -> method.element).toList();
-        return methods.isEmpty() ? List.of("a type that needs release 1.1.0") : methods;
+        return schema.without(Schema.STRICT_NULLS::equals).forComparisonWith(active).additionsSince(active).stream()
+            .map(Schema::subjectOf).distinct().toList();
     }
 
     Encoding encodingOf(final Schema active)
     {
         return encodings.computeIfAbsent(active, key -> new Encoding(service, active, timerType, timerJson,
             new PayloadCodec(stored.in(active), active),
-            state == null ? null : StateCodec.of(stored.in(active), state, active)));
+            state == null ? null : stateCodecOf(active)));
+    }
+
+    private StateCodec stateCodecOf(final Schema active)
+    {
+        final StateTypes types = stored.in(active);
+        return active.has(Schema.FORMAT) ? StateCodec.of(types, active) : new Format1State(types, state, active);
     }
 }

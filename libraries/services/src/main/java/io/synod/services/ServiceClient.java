@@ -53,9 +53,9 @@ public final class ServiceClient<T>
         void run(T service) throws Exception;
     }
 
-    private final CallCodec<T> codec;
+    private final ServiceStub<T> stub;
     private final OrderedLog log;
-    private final ReleasedCalls calls;
+    private final JacksonCalls calls;
     private final EventPoller events;
     private final ScheduledExecutorService renewals;
     private final Consistency consistency;
@@ -65,16 +65,16 @@ public final class ServiceClient<T>
     private final IdempotencyKey idempotencyKey;
 
     private ServiceClient(
-        final CallCodec<T> codec,
+        final ServiceStub<T> stub,
         final OrderedLog log,
-        final ReleasedCalls calls,
+        final JacksonCalls calls,
         final EventPoller events,
         final ScheduledExecutorService renewals,
         final Consistency consistency,
         final Duration timeout,
         final IdempotencyKey idempotencyKey)
     {
-        this.codec = codec;
+        this.stub = stub;
         this.log = log;
         this.calls = calls;
         this.events = events;
@@ -92,16 +92,16 @@ public final class ServiceClient<T>
      */
     public static <T> ServiceClient<T> of(final Class<T> service, final OrderedLog log)
     {
-        final CallCodec<T> codec = CallCodec.of(service);
+        final ServiceStub<T> stub = AnnotationReader.stubOf(service);
         Objects.requireNonNull(log, "log must not be null");
-        return new ServiceClient<>(codec, log, new ReleasedCalls(log, codec), new EventPoller(log, codec),
+        return new ServiceClient<>(stub, log, new JacksonCalls(log, stub.service), new EventPoller(log, stub.responses),
             Waits.newExecutor("synod-presence"), Consistency.LINEARIZABLE, DEFAULT_TIMEOUT, null);
     }
 
     /** Returns a client whose queries have another consistency than {@link Consistency#LINEARIZABLE}. */
     public ServiceClient<T> withConsistency(final Consistency newConsistency)
     {
-        return new ServiceClient<>(codec, log, calls, events, renewals,
+        return new ServiceClient<>(stub, log, calls, events, renewals,
             Objects.requireNonNull(newConsistency, "consistency must not be null"), timeout, idempotencyKey);
     }
 
@@ -112,7 +112,7 @@ public final class ServiceClient<T>
         {
             throw new IllegalArgumentException("timeout=" + newTimeout + " must be positive");
         }
-        return new ServiceClient<>(codec, log, calls, events, renewals, consistency, newTimeout, idempotencyKey);
+        return new ServiceClient<>(stub, log, calls, events, renewals, consistency, newTimeout, idempotencyKey);
     }
 
     /**
@@ -126,7 +126,7 @@ public final class ServiceClient<T>
     public ServiceClient<T> withIdempotencyKey(final String key, final Duration retention)
     {
         return new ServiceClient<>(
-            codec, log, calls, events, renewals, consistency, timeout, IdempotencyKey.of(key, retention));
+            stub, log, calls, events, renewals, consistency, timeout, IdempotencyKey.of(key, retention));
     }
 
     /**
@@ -136,7 +136,7 @@ public final class ServiceClient<T>
      */
     public T blocking()
     {
-        return codec.proxy(call -> Waits.<Result<Object>>forResult(
+        return stub.proxy(call -> Waits.<Result<Object>>forResult(
             send(call, null), timeout, call.method().name, call.method().isCommand).value());
     }
 
@@ -149,19 +149,21 @@ public final class ServiceClient<T>
      */
     public <R> CompletableFuture<Result<R>> call(final Call<T, R> call)
     {
-        return send(codec.record(call), timeout);
+        return send(stub.record(call::call), timeout);
     }
 
     /** Like {@link #call}, for a void method. */
     public CompletableFuture<Result<Void>> run(final Action<T> action)
     {
-        return send(codec.recordAction(action).withoutResult(), timeout);
+        return send(stub.recordAction(action::run).withoutResult(), timeout);
     }
 
-    private <R> CompletableFuture<Result<R>> send(final CallCodec.Encoded call, final Duration wait)
+    @SuppressWarnings("unchecked")
+    private <R> CompletableFuture<Result<R>> send(final EncodedCall call, final Duration wait)
     {
         return calls.send(
-            idempotencyKey == null || !call.method().isCommand ? call : call.with(idempotencyKey), consistency, wait);
+            idempotencyKey == null || !call.method().isCommand ? call : call.with(idempotencyKey), consistency, wait,
+            stub.responses.completionOf(call, (value, sequence) -> new Result<>((R)value, sequence)));
     }
 
     /**
@@ -191,19 +193,19 @@ public final class ServiceClient<T>
         {
             throw new IllegalArgumentException("position=" + position + " must be at least 0");
         }
-        if (codec.service.events.values().stream().noneMatch(type::isAssignableFrom))
+        if (stub.service.events.values().stream().noneMatch(type::isAssignableFrom))
         {
             throw new IllegalArgumentException(
-                codec.service.type.getSimpleName() + " emits no " + type.getSimpleName() + ": list it in @Emits");
+                stub.service.type.getSimpleName() + " emits no " + type.getSimpleName() + ": list it in @Emits");
         }
-        return events.add(key, position, (json, at) ->
+        return new Listening(events.add(key, position, (json, at) ->
         {
-            final E event = codec.decodeEvent(json, type);
+            final E event = stub.responses.decodeEvent(json, type);
             if (event != null)
             {
                 handler.accept(new Event<>(event, at));
             }
-        });
+        }));
     }
 
     /**
@@ -216,6 +218,42 @@ public final class ServiceClient<T>
      */
     public Presence holdPresence(final String name, final Duration expiresAfter)
     {
-        return HeldPresence.hold(log, renewals, name, expiresAfter, timeout);
+        return new Held(HeldPresence.hold(log, renewals, name, expiresAfter, timeout));
+    }
+
+    private record Listening(KeyedStream stream) implements EventStream
+    {
+        @Override
+        public long position()
+        {
+            return stream.position();
+        }
+
+        @Override
+        public CompletableFuture<Void> completion()
+        {
+            return stream.completion();
+        }
+
+        @Override
+        public void close()
+        {
+            stream.close();
+        }
+    }
+
+    private record Held(HeldPresence presence) implements Presence
+    {
+        @Override
+        public CompletableFuture<Void> completion()
+        {
+            return presence.completion();
+        }
+
+        @Override
+        public void close()
+        {
+            presence.close();
+        }
     }
 }

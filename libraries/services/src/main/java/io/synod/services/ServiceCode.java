@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -14,6 +15,7 @@ import io.synod.failure.Reason;
 import io.synod.services.json.Schema;
 import io.synod.services.state.InitialValues;
 import io.synod.services.state.MigrationPlan;
+import io.synod.services.state.StateTypes;
 import io.synod.services.state.StaticFields;
 import io.synod.services.types.Origin;
 
@@ -34,23 +36,23 @@ final class ServiceCode
     ServiceCode previous;
     MigrationPlan migration;
 
-    /** Null before the start, and unless this is a {@link ManualState}. */
-    ManualProof manualProof;
+    /** Null before the start, and unless this is a {@code ManualState}. */
+    ManualVerifier manualVerifier;
 
-    private final Function<ServiceContext, ?> factory;
-    private final ServiceContext context;
+    private final Function<Object, ?> factory;
+    private final ReplicatedContext context;
 
-    /** Stays in its initial state, unless it is a {@link ManualState}, of which there is only one instance. */
+    /** Stays in its initial state, unless it is a {@code ManualState}, of which there is only one instance. */
     private final Object first;
     private final InitialValues initialValues;
 
-    /** Null before the start, and for a {@link ManualState}. */
+    /** Null before the start, and for a {@code ManualState}. */
     private StaticFields.Baseline statics;
 
     /** Why snapshots fail although this code runs a version of release 1.1.0; usually null. */
     private String unstorable;
 
-    ServiceCode(final Class<?> service, final Function<ServiceContext, ?> factory, final ServiceContext context)
+    ServiceCode(final Class<?> service, final Function<Object, ?> factory, final ReplicatedContext context)
     {
         this.factory = factory;
         this.context = context;
@@ -59,12 +61,17 @@ final class ServiceCode
         initialValues = new InitialValues(type.stored, first);
     }
 
+    private ServiceClass scan(final Class<?> service, final Origin.Basis basis)
+    {
+        return ServiceClass.of(context.binding, service, first.getClass(), this::instance, basis);
+    }
+
     /** Classes that release 1.1.0 has accepted for their jar must still start, so that their data opens. */
     private ServiceClass typeOf(final Class<?> service)
     {
         try
         {
-            return ServiceClass.of(service, first.getClass(), this::instance, Origin.Basis.PACKAGE);
+            return scan(service, Origin.Basis.PACKAGE);
         }
         catch (final IllegalArgumentException refused)
         {
@@ -79,7 +86,7 @@ final class ServiceCode
     {
         try
         {
-            final ServiceClass byJar = ServiceClass.of(service, first.getClass(), this::instance, Origin.Basis.JAR);
+            final ServiceClass byJar = scan(service, Origin.Basis.JAR);
             check.accept(byJar);
             return byJar;
         }
@@ -119,7 +126,7 @@ final class ServiceCode
     void start()
     {
         statics = type.state == null ? null : type.stored.constants.statics.baseline();
-        manualProof = type.state == null ? new ManualProof(first, context, ManualProof::freeHeap) : null;
+        manualVerifier = type.state == null ? new ManualVerifier(first, context, ManualVerifier::freeHeap) : null;
         if (previous != null)
         {
             previous.start();
@@ -152,7 +159,7 @@ final class ServiceCode
     /** The warning for the status page; empty if there is none. */
     String note()
     {
-        return manualProof == null ? "" : manualProof.note();
+        return manualVerifier == null ? "" : manualVerifier.note();
     }
 
     Class<?> implementation()
@@ -160,10 +167,17 @@ final class ServiceCode
         return first.getClass();
     }
 
+    /** Whether the class implements an interface, and replaces one of its default methods. */
+    boolean overrides(final Class<?> parent, final String method)
+    {
+        return parent.isInstance(first) && Stream.of(first.getClass().getMethods())
+            .noneMatch(each -> each.getName().equals(method) && each.getDeclaringClass() == parent);
+    }
+
     /** Returns an instance to run or to fill. */
     Object instance()
     {
-        if (first instanceof ManualState)
+        if (context.binding.manualType().isInstance(first))
         {
             return first;
         }
@@ -176,7 +190,7 @@ final class ServiceCode
         return created;
     }
 
-    void replace(final ServiceCode replaced, final Migration rules)
+    void replace(final ServiceCode replaced, final BiFunction<StateTypes, StateTypes, MigrationPlan> plans)
     {
         if (previous != null)
         {
@@ -187,13 +201,12 @@ final class ServiceCode
         {
             throw new IllegalArgumentException("the previous version implements ManualState, so this one must too");
         }
-        if (replaced.type.state != null && type.state == null && Stream.of(first.getClass().getMethods())
-            .anyMatch(method -> method.getName().equals("adopt") && method.getDeclaringClass() == ManualState.class))
+        if (replaced.type.state != null && type.state == null && !overrides(context.binding.manualType(), "adopt"))
         {
             throw new IllegalArgumentException(first.getClass().getSimpleName() +
                 " must implement ManualState.adopt, to take over the fields of the previous version");
         }
-        migration = rules.plan(replaced.type.stored, type.stored);
+        migration = plans.apply(replaced.type.stored, type.stored);
         previous = replaced.in(context);
     }
 
@@ -207,13 +220,13 @@ final class ServiceCode
         }
     }
 
-    private ServiceCode in(final ServiceContext other)
+    private ServiceCode in(final ReplicatedContext other)
     {
         return copy(factory, other, previous == null ? null : previous.in(other));
     }
 
     private ServiceCode copy(
-        final Function<ServiceContext, ?> instances, final ServiceContext other, final ServiceCode replaced)
+        final Function<Object, ?> instances, final ReplicatedContext other, final ServiceCode replaced)
     {
         final ServiceCode copy = new ServiceCode(type.service.type, instances, other);
         copy.version = version;
@@ -223,15 +236,15 @@ final class ServiceCode
         return copy;
     }
 
-    /** Returns code for a trial, which shares no instance with this code but the {@link ManualState} that runs. */
+    /** Returns code for a trial, which shares no instance with this code but the {@code ManualState} that runs. */
     @SuppressWarnings("ReferenceEquality")
-    ServiceCode copyAfter(final int active, final ServiceContext other)
+    ServiceCode copyAfter(final int active, final ReplicatedContext other)
     {
         if (codeOf(active) == this)
         {
-            return manualProof == null ? copy(factory, other, null) : this;
+            return manualVerifier == null ? copy(factory, other, null) : this;
         }
-        return copy(manualProof == null ? factory : manualProof.instances(), other, previous.copyAfter(active, other));
+        return copy(manualVerifier == null ? factory : manualVerifier.instances(), other, previous.copyAfter(active, other));
     }
 
     /** Why {@link #copyAfter} must not be called; empty if it may. */
@@ -242,7 +255,7 @@ final class ServiceCode
         {
             return Optional.empty();
         }
-        return manualProof != null && manualProof.instances() == null ?
+        return manualVerifier != null && manualVerifier.instances() == null ?
             Optional.of("a second instance of " + first.getClass().getName() + " could do harm") :
             previous.obstacleToCopyAfter(active);
     }
@@ -253,22 +266,10 @@ final class ServiceCode
         return activationOf(type.schema);
     }
 
-    /** What it stores instead while a member runs release 1.1.0. */
-    Schema schemaOf110()
+    /** What it would store for a version without shapes; null if such a version cannot have these classes. */
+    Schema unshapedSchema()
     {
-        return schema().inRelease110();
-    }
-
-    /** Likewise, for release 1.0.0. No such member runs classes that it refuses. */
-    Schema schemaOf100()
-    {
-        return type.isReleased() ? activationOf(type.released).inRelease100() : schema();
-    }
-
-    /** Likewise, for release 0.3.0. */
-    Schema baseSchema()
-    {
-        return type.isReleased() ? schemaOf100().inFormat1() : schema();
+        return type.unshaped.fitsClasses() ? activationOf(type.unshaped.schema()) : null;
     }
 
     private Schema activationOf(final Schema types)

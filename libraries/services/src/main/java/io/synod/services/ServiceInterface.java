@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -19,33 +18,34 @@ import io.synod.services.calls.Codecs;
 import io.synod.services.json.Schema;
 import io.synod.services.json.SealedTypes;
 import io.synod.services.json.TypeScan;
-import io.synod.services.types.ClassCache;
 import io.synod.services.types.Origin;
 import io.synod.services.types.Shapes;
 
 /** The methods and events of a service's interface, which clients and members share. */
 final class ServiceInterface
 {
-    private static final ClassCache<ServiceInterface> KNOWN =
-        new ClassCache<>(type -> new ServiceInterface(type, new TypeScan(), Origin.Basis.PACKAGE));
+    /** Its methods are commands without an annotation. */
+    static final ServiceInterface PRESENCE = of(PresenceCommands.class, null);
 
     final Class<?> type;
     final Map<String, ServiceMethod> methods = new TreeMap<>();
 
     /** The classes of events, by their simple names. */
     final Map<String, Class<?>> events = new TreeMap<>();
-    /** For the {@link ReleasedMapping}. */
+    /** For calls in Jackson's mapping. */
     final Schema schema;
     final Shapes shapes;
     /** Has every method, and every part of their types. */
     final ShapeMapping mapping;
     /** Whether release 1.0.0 accepts the interface. */
-    final boolean isReleased;
+    final boolean fitsUnshaped;
 
-    private final List<Class<?>> releasedEvents = new ArrayList<>();
+    /** Null for {@link #PRESENCE}. */
+    private final Annotations annotations;
+    private final List<Class<?>> unshapedEvents = new ArrayList<>();
 
     /** Checks an interface, and adds it to a scan. */
-    ServiceInterface(final Class<?> type, final TypeScan scan, final Origin.Basis basis)
+    ServiceInterface(final Class<?> type, final Annotations annotations, final TypeScan scan, final Origin.Basis basis)
     {
         if (!type.isInterface())
         {
@@ -53,6 +53,7 @@ final class ServiceInterface
                 type.getName() + " must be an interface, with @Command and @Query methods");
         }
         this.type = type;
+        this.annotations = annotations;
         for (final Method method : type.getMethods())
         {
             if (!method.isBridge() && Stream.of(type.getMethods()).noneMatch(other -> overrides(other, method)))
@@ -66,11 +67,11 @@ final class ServiceInterface
         }
         addEvents(type, scan);
         schema = scan.schema();
-        isReleased = methods.values().stream().allMatch(method -> method.released != null) &&
-            releasedEvents.containsAll(events.values());
-        shapes = AdapterRules.shapesOf(basis, type);
+        fitsUnshaped = methods.values().stream().allMatch(method -> method.unshaped != null) &&
+            unshapedEvents.containsAll(events.values());
+        shapes = annotations == null ? Shapes.withoutAdapters() : annotations.shapesOf(basis, type);
         mapping = new ShapeMapping(this, Codecs.ofClient(shapes));
-        if (!isReleased && !mapping.codecs.refusals().isEmpty())
+        if (!fitsUnshaped && !mapping.codecs.refusals().isEmpty())
         {
             throw new IllegalArgumentException(mapping.codecs.refusals().get(0));
         }
@@ -92,15 +93,15 @@ final class ServiceInterface
             .<Class<?>>map(parameter -> ServiceMethod.resolve(parameter, method, type).getRawClass()).toList()).wrap();
     }
 
-    static ServiceInterface of(final Class<?> type)
+    static ServiceInterface of(final Class<?> type, final Annotations annotations)
     {
-        return KNOWN.get(Objects.requireNonNull(type, "type must not be null"));
+        return new ServiceInterface(type, annotations, new TypeScan(), Origin.Basis.PACKAGE);
     }
 
     /** An interface that release 1.0.0 accepts must still start. */
     void warnOfRefusals()
     {
-        mapping.codecs.refusals().forEach(refusal -> System.getLogger(Service.class.getName()).log(
+        mapping.codecs.refusals().forEach(refusal -> System.getLogger(ServiceInterface.class.getName()).log(
             System.Logger.Level.WARNING, refusal + ". A version that this release activates cannot send such a value"));
     }
 
@@ -113,8 +114,8 @@ final class ServiceInterface
     private void add(final Method method, final TypeScan scan)
     {
         final String where = type.getSimpleName() + "." + method.getName();
-        final boolean isCommand = method.isAnnotationPresent(Command.class);
-        final boolean isQuery = method.isAnnotationPresent(Query.class);
+        final boolean isCommand = annotations == null || annotations.isCommand(method);
+        final boolean isQuery = annotations != null && annotations.isQuery(method);
         if (!isCommand && !isQuery && !Modifier.isAbstract(method.getModifiers()))
         {
             return;
@@ -123,10 +124,14 @@ final class ServiceInterface
         {
             throw new IllegalArgumentException(where + " needs either @Command or @Query, and must not be static");
         }
-        final String name = (type == PresenceCommands.class ? "@" : "") + method.getName();
+        final String name = (annotations == null ? "@" : "") + method.getName();
+        if (annotations != null && annotations.checksCaller(method))
+        {
+            scan.add(ServiceMethod.callerElementOf(name), "checked");
+        }
         try
         {
-            if (methods.put(name, new ServiceMethod(type, name, method, scan)) != null)
+            if (methods.put(name, new ServiceMethod(type, name, method, isCommand, scan)) != null)
             {
                 throw new IllegalArgumentException(where + " is overloaded: give each method another name");
             }
@@ -137,20 +142,19 @@ final class ServiceInterface
         }
     }
 
-    private void scanReleased(final String name, final Class<?> event, final TypeScan scan)
+    private void scanUnshaped(final String name, final Class<?> event, final TypeScan scan)
     {
         final String description = scan.tryScan(TypeFactory.defaultInstance().constructType(event), "@Emits");
         if (description != null)
         {
             scan.add(eventElement(name), description);
-            releasedEvents.add(event);
+            unshapedEvents.add(event);
         }
     }
 
     private void addEvents(final Class<?> declaring, final TypeScan scan)
     {
-        final Emits emits = declaring.getAnnotation(Emits.class);
-        for (final Class<?> listed : emits == null ? new Class<?>[0] : emits.value())
+        for (final Class<?> listed : annotations == null ? List.<Class<?>>of() : annotations.eventsOf(declaring))
         {
             SealedTypes.classesOf(listed).forEach((name, event) ->
             {
@@ -159,7 +163,7 @@ final class ServiceInterface
                     throw new IllegalArgumentException("@Emits of " + type.getSimpleName() +
                         " has two classes named " + name + ": rename one of them");
                 }
-                scanReleased(name, event, scan);
+                scanUnshaped(name, event, scan);
             });
         }
         Arrays.stream(declaring.getInterfaces()).forEach(parent -> addEvents(parent, scan));

@@ -13,8 +13,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 
+import io.synod.services.json.Mappers;
 import io.synod.services.json.Schema;
 import io.synod.services.json.TypeScan;
 import io.synod.services.types.Shapes;
@@ -22,7 +24,7 @@ import io.synod.services.types.Shapes;
 /** A command or query of a service's interface. */
 final class ServiceMethod
 {
-    /** An argument or a result. {@code description} is as in a released {@link Schema}, and null outside one. */
+    /** An argument or a result. {@code description} is as in a unshaped {@link Schema}, and null outside one. */
     record Value(JavaType declared, String description)
     {
         boolean isOptional()
@@ -54,12 +56,13 @@ final class ServiceMethod
         }
     }
 
-    /** The types as the {@link ReleasedMapping} sees them, for which a type parameter of a parent is its bound. */
-    record Released(List<Value> parameters, Value result)
+    /** The types as Jackson's mapping sees them, for which a type parameter of a parent is its bound. */
+    record Unshaped(List<Value> parameters, Value result)
     {
     }
 
     private static final TypeFactory TYPES = TypeFactory.defaultInstance();
+    private static final ObjectMapper REQUESTS = Mappers.forRequests();
 
     final String name;
     /** Its element in a {@link Schema}. */
@@ -72,28 +75,25 @@ final class ServiceMethod
     final Value result;
     final List<Class<?>> exceptions;
     /** Null if release 1.0.0 refuses the method. */
-    final Released released;
+    final Unshaped unshaped;
 
     private final MethodHandle invoker;
 
-    ServiceMethod(final Class<?> service, final String name, final Method method, final TypeScan scan)
+    ServiceMethod(
+        final Class<?> service, final String name, final Method method, final boolean isCommand, final TypeScan scan)
         throws IllegalAccessException
     {
         this.name = name;
         this.method = method;
         element = name + "()";
         path = method.getDeclaringClass().getSimpleName() + "." + method.getName();
-        isCommand = method.isAnnotationPresent(Command.class);
+        this.isCommand = isCommand;
         parameters = Stream.of(method.getGenericParameterTypes())
             .map(type -> new Value(resolve(type, method, service), null)).toList();
         result = new Value(resolve(method.getGenericReturnType(), method, service), null);
         exceptions = List.of(method.getExceptionTypes());
         exceptions.forEach(this::check);
-        released = scanReleased(scan);
-        if (method.isAnnotationPresent(ChecksCaller.class))
-        {
-            scan.add(CallerStamps.elementOf(name), "checked");
-        }
+        unshaped = scanUnshaped(scan);
         method.setAccessible(true);
         invoker = MethodHandles.lookup().unreflect(method).asFixedArity().asSpreader(Object[].class, parameters.size())
             .asType(MethodType.methodType(Object.class, Object.class, Object[].class));
@@ -122,17 +122,30 @@ final class ServiceMethod
             (each.getParameterCount() == 0 || List.of(each.getParameterTypes()).equals(List.of(String.class))));
     }
 
-    private Released scanReleased(final TypeScan scan)
+    private Unshaped scanUnshaped(final TypeScan scan)
     {
         final List<Value> values = Stream.of(method.getGenericParameterTypes()).map(type -> scan(type, scan)).toList();
         final Value returned = scan(method.getGenericReturnType(), scan);
         if (returned.description == null || !exceptions.stream().allMatch(ServiceMethod::takesMessage) ||
-            !values.stream().allMatch(value -> value.description != null && ReleasedMapping.canRead(value)))
+            !values.stream().allMatch(value -> value.description != null && canRead(value)))
         {
             return null;
         }
         scan.add(element, describe(returned.toString(), values.stream().map(Value::toString).toList()));
-        return new Released(values, returned);
+        return new Unshaped(values, returned);
+    }
+
+    /** Jackson throws for some types that the scan accepts, such as a list of decimals. */
+    private static boolean canRead(final ServiceMethod.Value parameter)
+    {
+        try
+        {
+            return REQUESTS.readerFor(parameter.type()) != null;
+        }
+        catch (final RuntimeException ex)
+        {
+            return false;
+        }
     }
 
     private Value scan(final Type type, final TypeScan scan)
@@ -145,6 +158,17 @@ final class ServiceMethod
     String describe(final String returned, final List<String> types)
     {
         return (isCommand ? "command " : "query ") + returned + " (" + String.join(", ", types) + ")";
+    }
+
+    /** The element of a {@link Schema} that says that a method has {@code ChecksCaller}. */
+    static String callerElementOf(final String method)
+    {
+        return "@caller " + method;
+    }
+
+    boolean isOfPresence()
+    {
+        return method.getDeclaringClass() == PresenceCommands.class;
     }
 
     boolean isVoid()

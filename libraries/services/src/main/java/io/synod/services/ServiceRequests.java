@@ -45,6 +45,6 @@ public final class ServiceRequests
     /** Returns the command that ends a presence from {@link #holdPresence}. */
     public static byte[] releasePresence(final String name)
     {
-        return Service.encode(PresenceCommands.class, commands -> commands.release(name, HOLDER));
+        return HeldPresence.encodeRelease(name, HOLDER).request();
     }
 }

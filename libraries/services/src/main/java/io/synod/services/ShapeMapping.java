@@ -72,15 +72,6 @@ final class ShapeMapping implements Mapping
     }
 
     @Override
-    public void check(final ServiceMethod method, final String request) throws Refusal
-    {
-        if (request.endsWith(ReleasedCalls.MARK + "}"))
-        {
-            throw new Refusal(Refusal.INACTIVE, ReleasedCalls.OVERTAKEN);
-        }
-    }
-
-    @Override
     public Object readArgument(final ServiceMethod method, final int index, final JsonParser in)
         throws IOException, Refusal
     {
@@ -97,7 +88,7 @@ final class ShapeMapping implements Mapping
         {
             throw ex.inactivePart() != null ? Refusal.inactive(ex.inactivePart()) :
                 Refusal.ofArgument(method, index, codec.description,
-                    ex.detail() + (ex.getCause() == null ? "" : ": " + Failures.describe(ex.getCause())));
+                    ex.detail() + (ex.getCause() == null ? "" : ": " + Refusal.describe(ex.getCause())));
         }
     }
 

@@ -87,8 +87,7 @@ final class StateQuota
 
     void check(final ServiceMethod method) throws Refusal
     {
-        if (isOn && method.method.getDeclaringClass() != PresenceCommands.class &&
-            !allowed.contains(quoted(List.of(method.name))))
+        if (isOn && !method.isOfPresence() && !allowed.contains(quoted(List.of(method.name))))
         {
             throw new Refusal(Refusal.FULL, method.name + " has not run, because the service's state has reached its " +
                 "limit: delete data with a command that withHeapLimit allows, or raise -Xmx or withHeapLimit");

@@ -72,13 +72,6 @@ final class Waits
         }
     }
 
-    /** Returns the exception for a request that was not sent, and restores the interrupt status. */
-    static SynodException notSent(final InterruptedException cause)
-    {
-        Thread.currentThread().interrupt();
-        return new SynodException(Reason.INTERRUPTED, "interrupted before the request was sent", cause);
-    }
-
     /** Returns an executor with one daemon thread, which exits while there is nothing to do. */
     static ScheduledThreadPoolExecutor newExecutor(final String name)
     {

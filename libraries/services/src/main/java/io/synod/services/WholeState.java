@@ -143,9 +143,9 @@ final class WholeState implements ServiceState
     /** See {@link ServiceHistory#state}. */
     long hashIfSmall()
     {
-        if (state.instance() instanceof ManualState manual)
+        if (state.isManual())
         {
-            return manual.digest();
+            return context.binding.digest(state.instance());
         }
         final StateHash hash = new StateHash(MAX_SMALL_LENGTH, () -> {});
         try

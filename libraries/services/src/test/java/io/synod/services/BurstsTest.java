@@ -46,7 +46,7 @@ class BurstsTest
             for (final EventPage.Item item : page.items())
             {
                 assertEquals(new Alarms.Rang((int)(item.position() - start)),
-                    CallCodec.of(Alarms.class).decodeEvent(item.json(), Object.class));
+                    Host.responsesOf(Alarms.class).decodeEvent(item.json(), Object.class));
                 count++;
             }
             after = page.through();

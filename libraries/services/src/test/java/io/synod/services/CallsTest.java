@@ -202,7 +202,7 @@ class CallsTest
     @Test
     void theShortcutForPlainRequestsAgreesWithJackson()
     {
-        final ServiceInterface plain = ServiceInterface.of(Plain.class);
+        final ServiceInterface plain = AnnotationReader.stubOf(Plain.class).service;
         final RequestReader reader = new RequestReader(plain, plain.schema, plain.mapping);
         final Random random = new Random(5);
         final List<String> numbers = List.of("0", "-0", "-7", "10", "2147483647", "-2147483649", "999999999999999999",
@@ -307,7 +307,7 @@ class CallsTest
         final String name = "\\" + "uD800\\" + Character.toString(0x1F600).repeat(2).substring(0, 3);
         assertEquals(Map.of(name, 1), tally.call(Tally.class, service -> service.count(name)));
         assertEquals(new Tally.Counted(Map.of(name, 1)),
-            CallCodec.of(Tally.class).decodeEvent(tally.events(0).items().get(0).json(), Object.class));
+            Host.responsesOf(Tally.class).decodeEvent(tally.events(0).items().get(0).json(), Object.class));
     }
 
     @Test

@@ -117,7 +117,7 @@ interface Depot
     /** Each new service logs its first failures, which would flood a fuzzer's log. */
     static <T> T withoutLogging(final Callable<T> task) throws Exception
     {
-        final Logger logger = Logger.getLogger(Service.class.getName());
+        final Logger logger = Logger.getLogger(Failures.class.getName());
         logger.setFilter(record -> false);
         try
         {

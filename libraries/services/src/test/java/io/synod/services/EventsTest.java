@@ -31,7 +31,7 @@ class EventsTest
     {
         final EventPage page = host.events(after, keys);
         return page == null ? List.of() :
-            page.items().stream().map(item -> CallCodec.of(Shop.class).decodeEvent(item.json(), Object.class)).toList();
+            page.items().stream().map(item -> Host.responsesOf(Shop.class).decodeEvent(item.json(), Object.class)).toList();
     }
 
     @Test
@@ -48,7 +48,7 @@ class EventsTest
     @Test
     void anEventWithoutANameIsUndecodable()
     {
-        final CallCodec<Shop> codec = CallCodec.of(Shop.class);
+        final ResponseDecoder codec = Host.responsesOf(Shop.class);
         for (final String text : List.of("", "{}", "[]", "[\"Sold\"]", "null", "1"))
         {
             final ByteBuffer json = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));

@@ -134,12 +134,17 @@ final class Host<S> implements ReplicatedStateMachine.Timers
     }
 
     /** Calls a method through the encoding of a client. */
+    @SuppressWarnings("unchecked")
     <T, R> R call(final Class<T> type, final ServiceClient.Call<T, R> function) throws Exception
     {
-        final CallCodec<T> codec = CallCodec.of(type);
-        final CallCodec.Encoded call = codec.record(function);
+        final EncodedCall call = AnnotationReader.stubOf(type).record(function::call);
         final byte[] response = call.method().isCommand ? command(call.request()) : query(call.request(), false);
-        return codec.<R>complete(call, response, null).get().value();
+        return (R)responsesOf(type).completionOf(call, (value, sequence) -> value).apply(response, null).get();
+    }
+
+    static ResponseDecoder responsesOf(final Class<?> type)
+    {
+        return AnnotationReader.stubOf(type).responses;
     }
 
     OrderedLog log()

@@ -142,7 +142,7 @@ class LibraryCallsTest
         KotlinCalls.outcomes(kotlin.client(KotlinCalls.class))
             .forEach(outcome -> assertEquals(outcome.getFirst(), outcome.getSecond()));
         assertSame(KotlinCalls.Open.INSTANCE,
-            CallCodec.of(KotlinCalls.class).decodeEvent(kotlin.events(0).items().get(0).json(), Object.class));
+            Host.responsesOf(KotlinCalls.class).decodeEvent(kotlin.events(0).items().get(0).json(), Object.class));
     }
 
     @Test

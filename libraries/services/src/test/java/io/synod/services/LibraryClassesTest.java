@@ -154,7 +154,7 @@ public class LibraryClassesTest
         final Supplier<Holder<Object>> factory = () ->
         {
             final Holder<Object> holder =
-                (Holder<Object>)Constructors.factoryOf(StateTest.Anything.class, state).apply(null);
+                (Holder<Object>)ApiBinding.factoryOf(StateTest.Anything.class, state).apply(null);
             holder.value = isInitialized ? specimen.create() : null;
             return holder;
         };
@@ -185,7 +185,7 @@ public class LibraryClassesTest
         final Object received;
         try
         {
-            final Supplier<Echo<Object>> factory = () -> type.cast(Constructors.factoryOf(type, server).apply(null));
+            final Supplier<Echo<Object>> factory = () -> type.cast(ApiBinding.factoryOf(type, server).apply(null));
             received = Host.active(Service.of(type, factory)).client(type).echo(sent);
         }
         catch (final IllegalArgumentException | SynodException ex)

@@ -228,8 +228,8 @@ class ManualProofTest
     @Test
     void aStateThatFitsTheHeapOnlyOnceIsWrittenAndReported() throws IOException
     {
-        final ReplicatedContext context = new ReplicatedContext(name -> {});
-        final ManualProof proof = new ManualProof(new Counter(), context, () -> Long.BYTES);
+        final ReplicatedContext context = ApiBinding.INSTANCE.newContext(name -> {});
+        final ManualVerifier proof = new ManualVerifier(new Counter(), context, () -> Long.BYTES);
         final ByteArrayOutputStream out = new ByteArrayOutputStream();
         proof.snapshot(new Counter(), context).writeTo(out);
         assertEquals(Long.BYTES, out.size());

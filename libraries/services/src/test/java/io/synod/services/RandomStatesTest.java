@@ -70,7 +70,7 @@ class RandomStatesTest
         final String seeds = type.getName() + ", graph " + graph;
         final Class<Object> service = (Class<Object>)type.getInterfaces()[0];
         final BiConsumer<Object, Long> fill = (BiConsumer<Object, Long>)type.getField("FILL").get(null);
-        final Host<Object> live = Host.active(Service.of(service, Constructors.factoryOf(service, type)));
+        final Host<Object> live = Host.active(Service.of(service, ApiBinding.factoryOf(service, type)));
         fill.accept(live.service.state(), DigestChain.mix(graph));
         final String before = describe(live);
         final byte[] snapshot;
@@ -84,7 +84,7 @@ class RandomStatesTest
             assertEquals(before, describe(live), seeds);
             return false;
         }
-        final Host<Object> restored = live.restoredAs(Service.of(service, Constructors.factoryOf(service, type)));
+        final Host<Object> restored = live.restoredAs(Service.of(service, ApiBinding.factoryOf(service, type)));
         assertEquals(before, describe(restored), seeds);
         assertArrayEquals(snapshot, restored.snapshot(), seeds);
         // More items show a comparator that has changed.

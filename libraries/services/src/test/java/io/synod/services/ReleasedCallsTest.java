@@ -88,7 +88,7 @@ class ReleasedCallsTest
             "timer 42 null 1 bob", "timer 42 pears 4 cy"),
             registry.seen().stream().map(line -> line.split(" BASIC", 2)[0]).toList());
         assertEquals(List.of("null", "null", "pears"), upgraded.events(0).items().stream().map(event -> String.valueOf(
-            CallCodec.of(Registry.class).decodeEvent(event.json(), Registry.Customer.class).password)).toList());
+            Host.responsesOf(Registry.class).decodeEvent(event.json(), Registry.Customer.class).password)).toList());
     }
 
     @Test

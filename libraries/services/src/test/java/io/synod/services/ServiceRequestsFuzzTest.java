@@ -30,7 +30,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  */
 class ServiceRequestsFuzzTest extends FuzzTarget
 {
-    private static final ServiceInterface SERVICE = ServiceInterface.of(Depot.class);
+    private static final ServiceInterface SERVICE = AnnotationReader.stubOf(Depot.class).service;
     private static final RequestReader READER = new RequestReader(SERVICE, SERVICE.schema,
         new ShapeMapping(SERVICE, Codecs.ofMember(SERVICE.shapes, Schema.parse(Depot.create().schema()))));
     private static final ObjectMapper JSON = Mappers.forClients(SERVICE.schema);
@@ -134,14 +134,14 @@ class ServiceRequestsFuzzTest extends FuzzTarget
             for (final EventPage.Item item : page.items())
             {
                 assertTrue(item.position() > position && item.position() <= page.through());
-                assertNotNull(CallCodec.of(Depot.class).decodeEvent(item.json(), Object.class));
+                assertNotNull(Host.responsesOf(Depot.class).decodeEvent(item.json(), Object.class));
                 position = item.position();
             }
             return true;
         }
         final JsonNode fields = JSON.readTree(response);
         assertTrue(fields.get("sequence").isIntegralNumber());
-        return !fields.has(RequestRunner.ERROR);
+        return !fields.has(Responses.ERROR);
     }
 
     /** Credentials with a prefix allow only presences and events with that prefix. */

@@ -30,14 +30,15 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
  */
 class ServiceResponsesFuzzTest extends FuzzTarget
 {
-    private static final CallCodec<Depot> CODEC = CallCodec.of(Depot.class);
-    private static final ObjectMapper JSON = Mappers.forClients(CODEC.service.schema);
+    private static final ServiceStub<Depot> STUB = AnnotationReader.stubOf(Depot.class);
+    private static final ResponseDecoder CODEC = STUB.responses;
+    private static final ObjectMapper JSON = Mappers.forClients(STUB.service.schema);
     /** The input's tag selects one of these. The tag after them stands for a query for events. */
-    private static final List<CallCodec.Encoded> CALLS = Stream.<ServiceClient.Action<Depot>>of(
+    private static final List<EncodedCall> CALLS = Stream.<ServiceStub.Action<Depot>>of(
         depot -> depot.count("tea", 1, 2), depot -> depot.count("tea", 101, 2),
         depot -> depot.remind(Duration.ZERO, new Depot.Left("ann")), depot -> depot.find(Optional.of("ann")),
         depot -> depot.find(Optional.of("bob")), depot -> depot.find(Optional.empty()), Depot::names, Depot::first)
-        .map(CODEC::recordAction).toList();
+        .map(STUB::recordAction).toList();
 
     @Override
     protected List<byte[]> seeds()
@@ -46,7 +47,7 @@ class ServiceResponsesFuzzTest extends FuzzTarget
         Depot.COMMANDS.forEach(host::command);
         host.pass(Duration.ofMillis(1200));
         final List<byte[]> seeds = new ArrayList<>();
-        for (final CallCodec.Encoded call : CALLS)
+        for (final EncodedCall call : CALLS)
         {
             seeds.add(Messages.tagged(seeds.size(),
                 call.method().isCommand ? host.command(call.request()) : host.query(call.request(), false)));
@@ -75,12 +76,12 @@ class ServiceResponsesFuzzTest extends FuzzTarget
     }
 
     /** Returns the text of a result or of a declared exception, or else the reason of the failure. */
-    private static Object outcomeOf(final CallCodec.Encoded call, final byte[] response) throws IOException
+    private static Object outcomeOf(final EncodedCall call, final byte[] response) throws IOException
     {
         final Result<Object> result;
         try
         {
-            result = CODEC.complete(call, response, null).join();
+            result = CODEC.<Result<Object>>completionOf(call, Result::new).apply(response, null).join();
         }
         catch (final CompletionException ex)
         {

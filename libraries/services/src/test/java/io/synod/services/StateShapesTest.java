@@ -102,7 +102,7 @@ class StateShapesTest
         Files.writeString(directory.resolve("lombok.config"), "lombok.jacksonized.jacksonVersion += 2");
         try (URLClassLoader loader = Sources.compileWithLombok(directory, List.of(LOMBOK)))
         {
-            assertKept(Constructors.factoryOf(Shown.class, loader.loadClass("Orders")).andThen(Shown.class::cast));
+            assertKept(ApiBinding.factoryOf(Shown.class, loader.loadClass("Orders")).andThen(Shown.class::cast));
         }
     }
 

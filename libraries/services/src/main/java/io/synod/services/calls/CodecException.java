@@ -3,7 +3,7 @@ package io.synod.services.calls;
 
 import java.io.IOException;
 
-import io.synod.services.json.UnknownParts;
+import io.synod.services.json.JsonText;
 import io.synod.support.Causes;
 
 /** A value cannot be written unchanged, or JSON does not fit its type. The message is the same on all members. */
@@ -43,7 +43,7 @@ public final class CodecException extends IOException
 
     static CodecException inactive(final String type, final String name)
     {
-        final String part = type + "." + UnknownParts.abridged(name);
+        final String part = type + "." + JsonText.abridged(name);
         return new CodecException(part + " is not in the active version", null, part);
     }
 
@@ -56,7 +56,7 @@ public final class CodecException extends IOException
     /** Adds a step, such as {@code .price}, to the start of the path. */
     CodecException at(final String step)
     {
-        path = UnknownParts.abridged(step + path);
+        path = JsonText.abridged(step + path);
         return this;
     }
 

@@ -27,7 +27,6 @@ import io.synod.services.json.Schema;
 import io.synod.services.json.SealedTypes;
 import io.synod.services.json.TypeScan;
 import io.synod.services.state.Internals;
-import io.synod.services.state.PayloadCodec;
 import io.synod.services.types.Instances;
 import io.synod.services.types.Rule;
 import io.synod.services.types.Shape;
@@ -108,7 +107,7 @@ public final class Codecs
     public boolean differsFromJackson()
     {
         return hasSortedTypes || !refusals.isEmpty() ||
-            classes().stream().anyMatch(type -> shapes.of(type).rule() != null || PayloadCodec.isAnnotated(type));
+            classes().stream().anyMatch(type -> shapes.of(type).rule() != null || CustomJson.isAnnotated(type));
     }
 
     /** Adds an element to the description, and returns whether the active version has it. */

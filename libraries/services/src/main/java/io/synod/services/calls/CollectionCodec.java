@@ -31,11 +31,11 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JavaType;
 
 import io.synod.services.json.CanonicalOrder;
-import io.synod.services.json.CollectionKind;
 import io.synod.services.json.Scalars;
 import io.synod.services.state.Internals;
 import io.synod.services.types.Instances;
 import io.synod.services.types.IterationOrder;
+import io.synod.services.types.JdkCollections;
 import io.synod.services.types.Shapes;
 
 /**
@@ -92,13 +92,13 @@ final class CollectionCodec extends Codec
         this.initial = initial;
         startsSorted = isOfJdk && !isSorted &&
             (initial instanceof SortedSet || initial instanceof SortedMap || initial instanceof PriorityQueue);
-        usualOrder = CollectionKind.comparatorOf(initial);
+        usualOrder = JdkCollections.comparatorOf(initial);
     }
 
     @Override
     void writeValue(final Object value, final JsonGenerator out) throws IOException
     {
-        final String order = isSorted ? nameOfOrder(CollectionKind.comparatorOf(value)) : null;
+        final String order = isSorted ? nameOfOrder(JdkCollections.comparatorOf(value)) : null;
         if (!isOfJdk)
         {
             Sameness.require(shapes, value, build(null, keys == null ? (Collection<?>)value : pairsOf(value)));

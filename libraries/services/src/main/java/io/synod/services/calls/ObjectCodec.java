@@ -209,7 +209,7 @@ final class ObjectCodec extends Codec
         }
         if (unknown != null && isReshaped && parts.stream().anyMatch(part -> !isSent[part.index]))
         {
-            // It is not the field of a newer version, but another name that the released mapping has used.
+            // It is not the field of a newer version, but another name that the unshaped mapping has used.
             throw CodecException.inactive(description, unknown);
         }
         return shape.instance() != null ? shape.instance() : create(values, isSent);

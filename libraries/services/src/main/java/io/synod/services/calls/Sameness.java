@@ -17,10 +17,10 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import io.synod.services.json.CollectionKind;
 import io.synod.services.state.Internals;
 import io.synod.services.types.ClassCache;
 import io.synod.services.types.IterationOrder;
+import io.synod.services.types.JdkCollections;
 import io.synod.services.types.Rule;
 import io.synod.services.types.Shape;
 import io.synod.services.types.Shapes;
@@ -149,7 +149,7 @@ final class Sameness
         try
         {
             final Method getter = owner.getClass().getMethod(name);
-            return getter.trySetAccessible() ? getter.invoke(owner) : CollectionKind.comparatorOf(owner);
+            return getter.trySetAccessible() ? getter.invoke(owner) : JdkCollections.comparatorOf(owner);
         }
         catch (final ReflectiveOperationException absent)
         {

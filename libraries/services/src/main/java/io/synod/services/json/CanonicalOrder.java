@@ -12,6 +12,8 @@ import java.util.function.Function;
 
 import com.fasterxml.jackson.databind.ObjectWriter;
 
+import io.synod.services.types.JdkCollections;
+
 /** Gives the items of hash tables an order that is the same in every JVM. */
 public final class CanonicalOrder
 {
@@ -34,7 +36,7 @@ public final class CanonicalOrder
     /** Returns the items of a collection, or the entries of a map, in the order in which to write them. */
     static Collection<?> itemsOf(final Object value, final ObjectWriter keys) throws IOException
     {
-        return CollectionKind.hasDefinedOrder(value) ? itemsOf(value) : sorted(value, keys::writeValueAsBytes);
+        return JdkCollections.hasDefinedOrder(value) ? itemsOf(value) : sorted(value, keys::writeValueAsBytes);
     }
 
     private static Collection<?> itemsOf(final Object value)

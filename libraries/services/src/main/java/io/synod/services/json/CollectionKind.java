@@ -4,7 +4,6 @@ package io.synod.services.json;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -21,12 +20,13 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.Spliterator;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 import com.fasterxml.jackson.databind.JavaType;
+
+import io.synod.services.types.JdkCollections;
 
 /**
  * How a collection or map in the state behaves. A snapshot records it, because a field of type {@code Map} may hold a
@@ -47,8 +47,6 @@ public enum CollectionKind
         Arrays.asList().getClass(), FIXED_SIZE, LinkedList.class, LINKED, ArrayDeque.class, DEQUE, LinkedHashSet.class,
         ORDERED, LinkedHashMap.class, ORDERED, HashSet.class, HASHED, HashMap.class, HASHED);
     private static final Set<Class<?>> COMPARING = Set.of(TreeSet.class, TreeMap.class, PriorityQueue.class);
-    private static final List<String> IMMUTABLES = List.of("java.util.ImmutableCollections$",
-        "java.util.Collections$Unmodifiable", "java.util.Collections$Empty", "java.util.Collections$Singleton");
 
     /** {@code type} is the declared type. */
     static CollectionKind of(final Object value, final JavaType type)
@@ -60,7 +58,7 @@ public enum CollectionKind
         }
         if (COMPARING.contains(value.getClass()))
         {
-            final Comparator<?> order = comparatorOf(value);
+            final Comparator<?> order = JdkCollections.comparatorOf(value);
             if (order == null || order.equals(Comparator.naturalOrder()))
             {
                 return value instanceof Queue ? HEAP : SORTED;
@@ -71,39 +69,20 @@ public enum CollectionKind
         {
             return ENUM;
         }
-        if (!isImmutable(value) || value instanceof SortedSet || value instanceof SortedMap)
+        if (!JdkCollections.isImmutable(value) || value instanceof SortedSet || value instanceof SortedMap)
         {
             return INITIAL;
         }
         if (value instanceof List<?> list)
         {
-            return rejectsNull(list) ? IMMUTABLE_LIST : UNMODIFIABLE_LIST;
+            return JdkCollections.rejectsNull(list) ? IMMUTABLE_LIST : UNMODIFIABLE_LIST;
         }
-        return value.getClass().getName().startsWith(IMMUTABLES.get(0)) ? IMMUTABLE : UNMODIFIABLE;
+        return value.getClass().getName().startsWith("java.util.ImmutableCollections$") ? IMMUTABLE : UNMODIFIABLE;
     }
 
     static JavaType keyTypeOf(final JavaType type)
     {
         return type.isMapLikeType() ? type.getKeyType() : type.getContentType();
-    }
-
-    public static boolean isImmutable(final Object value)
-    {
-        return IMMUTABLES.stream().anyMatch(value.getClass().getName()::startsWith);
-    }
-
-    /** {@code List.of} and {@code Stream.toList} use the same class, but only the first rejects null. */
-    public static boolean rejectsNull(final List<?> list)
-    {
-        try
-        {
-            final boolean unused = list.contains(null);
-            return false;
-        }
-        catch (final NullPointerException ex)
-        {
-            return true;
-        }
     }
 
     boolean isMutable()
@@ -118,12 +97,12 @@ public enum CollectionKind
         {
             return false;
         }
-        final Comparator<Object> order = comparatorOf(initial);
+        final Comparator<Object> order = JdkCollections.comparatorOf(initial);
         if (order == null)
         {
-            return comparatorOf(value) == null;
+            return JdkCollections.comparatorOf(value) == null;
         }
-        final Object[] items = keysOf(value).toArray();
+        final Object[] items = JdkCollections.keysOf(value).toArray();
         try
         {
             return IntStream.range(1, items.length).allMatch(index -> value instanceof Queue ?
@@ -134,33 +113,6 @@ public enum CollectionKind
         {
             return false;
         }
-    }
-
-    @SuppressWarnings("unchecked")
-    public static Comparator<Object> comparatorOf(final Object value)
-    {
-        if (value instanceof PriorityQueue<?> queue)
-        {
-            return (Comparator<Object>)queue.comparator();
-        }
-        if (value instanceof SortedSet<?> set)
-        {
-            return (Comparator<Object>)set.comparator();
-        }
-        return value instanceof SortedMap<?, ?> map ? (Comparator<Object>)map.comparator() : null;
-    }
-
-    private static Collection<?> keysOf(final Object value)
-    {
-        return value instanceof Map<?, ?> map ? map.keySet() : (Collection<?>)value;
-    }
-
-    /** Whether a collection or map iterates in an order that depends only on the operations that have built it. */
-    public static boolean hasDefinedOrder(final Object value)
-    {
-        return value instanceof List || value instanceof Queue || value instanceof SortedSet ||
-            value instanceof SortedMap || value instanceof EnumMap || value instanceof EnumSet ||
-            keysOf(value).spliterator().hasCharacteristics(Spliterator.ORDERED);
     }
 
     /** Returns an empty instance to fill. */

@@ -4,9 +4,13 @@ package io.synod.services.json;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.AnnotatedElement;
 import java.util.Iterator;
+import java.util.Objects;
 import java.util.stream.Stream;
 
+import com.fasterxml.jackson.annotation.JacksonAnnotation;
+import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
@@ -122,5 +126,22 @@ public final class CustomJson
         {
             throw new UncheckedIOException(ex);
         }
+    }
+
+    /** Whether a class, a supertype or one of their members has any of Jackson's annotations. */
+    public static boolean isAnnotated(final Class<?> type)
+    {
+        final Stream<AnnotatedElement> members = Stream.<AnnotatedElement[]>of(
+            type.getDeclaredFields(), type.getDeclaredMethods(), type.getDeclaredConstructors()).flatMap(Stream::of);
+        return Stream.concat(Stream.of(type), members).anyMatch(CustomJson::hasJacksonAnnotation) ||
+            Stream.concat(Stream.of(type.getSuperclass()), Stream.of(type.getInterfaces()))
+                .filter(Objects::nonNull).anyMatch(CustomJson::isAnnotated);
+    }
+
+    private static boolean hasJacksonAnnotation(final AnnotatedElement element)
+    {
+        return Stream.of(element.getAnnotations()).anyMatch(each ->
+            each.annotationType().isAnnotationPresent(JacksonAnnotation.class) ||
+            each.annotationType().isAnnotationPresent(JacksonAnnotationsInside.class));
     }
 }

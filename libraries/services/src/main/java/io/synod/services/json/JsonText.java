@@ -12,6 +12,7 @@ public final class JsonText
 {
     /** Also matches an escaped backslash, so that its second half starts no escape. */
     private static final Pattern ESCAPE = Pattern.compile("\\\\(?:\\\\|u([dD][89a-fA-F]\\p{XDigit}{2}))");
+    private static final int MAX_NAME_LENGTH = 100;
 
     private JsonText()
     {
@@ -26,5 +27,11 @@ public final class JsonText
     {
         return json.indexOf('\\') < 0 ? json : ESCAPE.matcher(json).replaceAll(
             match -> match.group(1) == null ? "$0" : String.valueOf((char)Integer.parseInt(match.group(1), 16)));
+    }
+
+    /** Shortens a name from a request, for a message. */
+    public static String abridged(final String name)
+    {
+        return name.length() > MAX_NAME_LENGTH ? name.substring(0, MAX_NAME_LENGTH) + "..." : name;
     }
 }

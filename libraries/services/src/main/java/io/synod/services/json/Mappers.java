@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
@@ -72,7 +73,7 @@ public final class Mappers
 
     public static ObjectMapper forClients(final Schema schema)
     {
-        return create(Use.CLIENT, schema, null).disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+        return create(Use.CLIENT, schema).disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
     }
 
     /**
@@ -83,7 +84,7 @@ public final class Mappers
     {
         final SimpleModule module = new SimpleModule("requests");
         Scalars.limitDecimals(module);
-        final ObjectMapper mapper = create(Use.REQUEST, new Schema(new TreeMap<>()), null).registerModule(module)
+        final ObjectMapper mapper = create(Use.REQUEST, new Schema(new TreeMap<>())).registerModule(module)
             .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
             .enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
             .setDefaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL));
@@ -97,7 +98,7 @@ public final class Mappers
 
     public static ObjectMapper forResponses(final Schema schema)
     {
-        return create(Use.RESPONSE, schema, null);
+        return create(Use.RESPONSE, schema);
     }
 
     /** Its parsers have none of the limits for requests. */
@@ -106,14 +107,19 @@ public final class Mappers
         return factory(Use.RESPONSE);
     }
 
-    public static ObjectMapper forState(final Schema schema, final StateClass state)
+    /** For format 1, whose collections have their own readers and writers. */
+    public static ObjectMapper forState(
+        final Schema schema,
+        final StateClass state,
+        final Function<JavaType, JsonDeserializer<?>> readers,
+        final BiFunction<JavaType, ObjectMapper, JsonSerializer<?>> writers)
     {
-        return create(Use.STATE, schema, state);
+        return create(Use.STATE, schema, state, readers, writers);
     }
 
     static ObjectMapper forCustomValues(final Schema schema)
     {
-        return create(Use.CUSTOM, schema, null);
+        return create(Use.CUSTOM, schema);
     }
 
     /** Returns a writer for one state, which fails if the state has a mutable object twice. */
@@ -122,7 +128,18 @@ public final class Mappers
         return writer.withAttribute(SchemaFilter.WRITTEN, Collections.newSetFromMap(new IdentityHashMap<>()));
     }
 
-    private static ObjectMapper create(final Use use, final Schema schema, final StateClass state)
+    private static ObjectMapper create(final Use use, final Schema schema)
+    {
+        return create(use, schema, null, type -> null, MessageCollections::new);
+    }
+
+    /** {@code readers} returns null for a collection that Jackson reads itself. */
+    private static ObjectMapper create(
+        final Use use,
+        final Schema schema,
+        final StateClass state,
+        final Function<JavaType, JsonDeserializer<?>> readers,
+        final BiFunction<JavaType, ObjectMapper, JsonSerializer<?>> writers)
     {
         final ObjectMapper mapper = JsonMapper.builder(factory(use))
             .annotationIntrospector(new EncodedFields(use, state == null ? null : state.contextType()))
@@ -132,10 +149,8 @@ public final class Mappers
             .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS, SerializationFeature.FLUSH_AFTER_WRITE_VALUE)
             .build();
         final SimpleModule module = new SimpleModule("services");
-        module.setSerializers(new Writers(schema, type -> state == null ?
-            new MessageCollections(type, mapper) :
-            new StateCollections.Writer(type, mapper, state.initialValues(), null)));
-        module.setDeserializers(new Readers(state != null));
+        module.setSerializers(new Writers(schema, type -> writers.apply(type, mapper)));
+        module.setDeserializers(new Readers(readers));
         if (use != Use.CUSTOM)
         {
             module.setSerializerModifier(
@@ -211,11 +226,11 @@ public final class Mappers
     {
         private static final long serialVersionUID = 1;
 
-        private final boolean isState;
+        private final transient Function<JavaType, JsonDeserializer<?>> collections;
 
-        Readers(final boolean isState)
+        Readers(final Function<JavaType, JsonDeserializer<?>> collections)
         {
-            this.isState = isState;
+            this.collections = collections;
         }
 
         @Override
@@ -239,7 +254,7 @@ public final class Mappers
             final TypeDeserializer types,
             final JsonDeserializer<?> items)
         {
-            return isState ? new StateCollections.Reader(type) : null;
+            return collections.apply(type);
         }
 
         @Override
@@ -251,7 +266,7 @@ public final class Mappers
             final TypeDeserializer types,
             final JsonDeserializer<?> values)
         {
-            return isState ? new StateCollections.Reader(type) : null;
+            return collections.apply(type);
         }
     }
 }

@@ -25,19 +25,19 @@ public record Schema(SortedMap<String, String> elements)
     /** The name of the class that implements the service. That class can therefore be renamed. */
     public static final String STATE = "@state";
 
-    /** Starts the elements that release 0.3.0 does not know. */
+    /** Starts the elements that format 1 lacks. */
     public static final String SINCE_FORMAT_2 = "#";
 
     /** The format of the version's snapshots and digests. Without this element, it is 1. */
     public static final String FORMAT = SINCE_FORMAT_2 + "format";
 
-    /** Makes release 1.1.0 limit the state even without {@code withHeapLimit}. Release 1.0.0 does not know it. */
+    /** The version limits its state even without {@code withHeapLimit}. */
     public static final String DEFAULT_LIMIT = SINCE_FORMAT_2 + "defaultHeapLimit";
 
-    /** The version keeps each class as its shape says. Release 1.0.0 does not know this element. */
+    /** The version keeps each class as its shape says. Without this element, it is <em>unshaped</em>. */
     public static final String SHAPES = SINCE_FORMAT_2 + "shapes";
 
-    /** Commands may not have null for a primitive field. Release 1.1.0 does not know this element. */
+    /** Commands may not have null for a primitive field. */
     public static final String STRICT_NULLS = SINCE_FORMAT_2 + "strictNulls";
 
     static final String OBJECT = "object";
@@ -74,23 +74,17 @@ public record Schema(SortedMap<String, String> elements)
         return elements.containsKey(element);
     }
 
-    /** Returns the schema that release 0.3.0 derives from the same classes. */
+    /** Returns the schema of the same classes in format 1. */
     public Schema inFormat1()
     {
         return without(element -> element.startsWith(SINCE_FORMAT_2));
     }
 
-    /** Returns the schema that release 1.1.0 derives from the same classes. */
-    public Schema inRelease110()
+    /** Omits the elements that only a version with shapes has. */
+    public Schema withoutShapes()
     {
-        return without(STRICT_NULLS::equals);
-    }
-
-    /** Returns the schema that release 1.0.0 derives from the same classes. */
-    public Schema inRelease100()
-    {
-        return inRelease110().without(element -> element.equals(DEFAULT_LIMIT) || element.equals(SHAPES) ||
-            element.startsWith(SINCE_FORMAT_2 + "sent "));
+        return without(element -> element.equals(STRICT_NULLS) || element.equals(DEFAULT_LIMIT) ||
+            element.equals(SHAPES) || element.startsWith(SINCE_FORMAT_2 + "sent "));
     }
 
     /**

@@ -41,6 +41,7 @@ import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 
 import io.synod.services.types.Instances;
 import io.synod.services.types.IterationOrder;
+import io.synod.services.types.JdkCollections;
 import io.synod.services.types.Shape;
 import io.synod.services.types.Shapes;
 
@@ -69,7 +70,7 @@ public final class TypeScan
     /** Null until the state is scanned, which must come last because it allows more. */
     private StateClass state;
     private Shapes shapes;
-    private boolean isReleased = true;
+    private boolean fitsUnshaped = true;
 
     /** Whether a field that release 1.0.0 refuses is described by the name of its type, for shapes to decide. */
     private boolean isLenient;
@@ -86,9 +87,9 @@ public final class TypeScan
     }
 
     /** Whether release 1.0.0 accepts the state's classes. */
-    public boolean isReleased()
+    public boolean fitsUnshaped()
     {
-        return isReleased;
+        return fitsUnshaped;
     }
 
     /** Scans the fields of a new instance of the service's class. It refuses only their initial values. */
@@ -248,7 +249,7 @@ public final class TypeScan
             // The fields of a class with a rule are its own business, unless release 1.0.0 has stored them.
             isLenient = wasLenient && shapes.of(raw).kind() == Shape.Kind.TRANSPARENT;
             final boolean needsNoConstructor = isLenient && Instances.constructorOf(raw) == null;
-            isReleased &= !needsNoConstructor;
+            fitsUnshaped &= !needsNoConstructor;
             scanFields(name, type, raw.isRecord() || needsNoConstructor ? null : instantiate(raw, where));
             isLenient = wasLenient;
         }
@@ -269,7 +270,7 @@ public final class TypeScan
     public String scanOrName(final JavaType type, final String where)
     {
         final String description = tryScan(type, where);
-        isReleased &= description != null;
+        fitsUnshaped &= description != null;
         return description != null ? description : nameOf(type);
     }
 
@@ -379,7 +380,7 @@ public final class TypeScan
         {
             final boolean isUnordered = isUnordered(value, where);
             final Shape.Kind kind = shapes.of(value.getClass()).kind();
-            isReleased &= !isUnordered;
+            fitsUnshaped &= !isUnordered;
             if (isUnordered && !IterationOrder.isDefined(value) &&
                 (kind == Shape.Kind.COLLECTION || kind == Shape.Kind.REFUSED))
             {
@@ -399,7 +400,7 @@ public final class TypeScan
         try
         {
             final int size = value instanceof Map<?, ?> map ? map.size() : ((Collection<?>)value).size();
-            return !CollectionKind.hasDefinedOrder(value) && (size > 1 || !CollectionKind.isImmutable(value));
+            return !JdkCollections.hasDefinedOrder(value) && (size > 1 || !JdkCollections.isImmutable(value));
         }
         catch (final RuntimeException ex)
         {

@@ -15,8 +15,6 @@ import com.fasterxml.jackson.core.JsonToken;
  */
 public final class UnknownParts
 {
-    private static final int MAX_NAME_LENGTH = 100;
-
     /** Jackson would accept another value if the class happens to have a method such as {@code valueOf}. */
     public static final class NotAnObject extends IOException
     {
@@ -45,12 +43,6 @@ public final class UnknownParts
                     .put(element.substring(dot + 1), description);
             }
         });
-    }
-
-    /** Shortens a name from a request, for a message. */
-    public static String abridged(final String name)
-    {
-        return name.length() > MAX_NAME_LENGTH ? name.substring(0, MAX_NAME_LENGTH) + "..." : name;
     }
 
     /** Reads the value that starts at the current token. Returns its first unknown part; null if it has none. */
@@ -126,6 +118,6 @@ public final class UnknownParts
 
     private String unknown(final String type, final String part)
     {
-        return parts.getOrDefault(type, Map.of()).containsKey(part) ? null : type + "." + abridged(part);
+        return parts.getOrDefault(type, Map.of()).containsKey(part) ? null : type + "." + JsonText.abridged(part);
     }
 }

@@ -25,7 +25,7 @@ import java.util.TreeSet;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.function.IntConsumer;
 
-import io.synod.services.json.CollectionKind;
+import io.synod.services.types.JdkCollections;
 import io.synod.services.types.Shapes;
 
 /**
@@ -365,7 +365,7 @@ final class Comparison
         {
             return;
         }
-        if (isJson && CollectionKind.isImmutable(live))
+        if (isJson && JdkCollections.isImmutable(live))
         {
             // JSON keeps only the contents of these.
             compareItems(live, restored, isOrdered(live));
@@ -399,13 +399,13 @@ final class Comparison
         }
         return outer == restored.getClass().getEnclosingClass() && (live instanceof Map) == (restored instanceof Map) &&
             (live instanceof List<?> list ? restored instanceof List<?> other &&
-            CollectionKind.rejectsNull(list) == CollectionKind.rejectsNull(other) : !(restored instanceof List));
+            JdkCollections.rejectsNull(list) == JdkCollections.rejectsNull(other) : !(restored instanceof List));
     }
 
     private static Object comparatorOf(final Object collection)
     {
         final Object order = collection instanceof PriorityBlockingQueue<?> queue ?
-            queue.comparator() : CollectionKind.comparatorOf(collection);
+            queue.comparator() : JdkCollections.comparatorOf(collection);
         return Comparator.naturalOrder().equals(order) ? null : order;
     }
 

@@ -33,9 +33,9 @@ import java.util.stream.Stream;
 
 import com.fasterxml.jackson.databind.JavaType;
 
-import io.synod.services.json.CollectionKind;
 import io.synod.services.types.Instances;
 import io.synod.services.types.IterationOrder;
+import io.synod.services.types.JdkCollections;
 import io.synod.services.types.Shapes;
 
 /**
@@ -111,14 +111,14 @@ enum Container
             case TREE_MAP -> kind.inOrderOf(value, REVERSED_TREE_MAP);
             case PRIORITY_QUEUE -> kind.inOrderOf(value, REVERSED_PRIORITY_QUEUE);
             case LINKED_HASH_MAP -> (Boolean)Internals.ACCESS_ORDER.apply(value) ? ACCESS_ORDER_MAP : kind;
-            case STREAM_TO_LIST -> CollectionKind.rejectsNull((List<?>)value) ? LIST_OF : kind;
+            case STREAM_TO_LIST -> JdkCollections.rejectsNull((List<?>)value) ? LIST_OF : kind;
             default -> kind;
         };
     }
 
     private Container inOrderOf(final Object value, final Container reversed)
     {
-        final Comparator<?> order = CollectionKind.comparatorOf(value);
+        final Comparator<?> order = JdkCollections.comparatorOf(value);
         if (order == null || order.equals(Comparator.naturalOrder()))
         {
             return this;

@@ -3,35 +3,24 @@ package io.synod.services.state;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Array;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 
-import com.fasterxml.jackson.annotation.JacksonAnnotation;
-import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
-
-import io.synod.services.json.CollectionKind;
 import io.synod.services.json.Schema;
+import io.synod.services.types.JdkCollections;
 
-/**
- * Stores the payloads of timers as object graphs. In a version of release 1.0.0, payloads without Jackson's annotations
- * stay JSON, unless that would {@linkplain #writeUnlessJson change them}.
- */
+/** Stores the payloads of timers as object graphs. */
 public final class PayloadCodec
 {
-    /** A version of release 1.0.0 has this element if it writes all payloads with this codec. */
-    public static final String ELEMENT = Schema.SINCE_FORMAT_2 + "timer annotations in the payloads of timers";
-
     /** No JSON starts with this byte, so pending timers need no conversion at an activation. */
     private static final byte MARK = 0;
 
     /** What JSON would lose of a payload. */
-    private enum Loss
+    public enum Loss
     {
         NOTHING,
         /** Which objects are shared, or the class of a collection that sorts. The payload would still be equal. */
@@ -49,57 +38,12 @@ public final class PayloadCodec
         layout = Layout.of(types, active);
     }
 
-    /** Whether any class that a payload can contain has one of Jackson's annotations. */
-    public static boolean isNeeded(final StateTypes types)
+    public Loss lossOf(final Object payload)
     {
-        return types.releasedPayloadClasses().stream().anyMatch(stored -> isAnnotated(stored.type));
-    }
-
-    public static boolean isAnnotated(final Class<?> type)
-    {
-        final Stream<AnnotatedElement> members = Stream.<AnnotatedElement[]>of(
-            type.getDeclaredFields(), type.getDeclaredMethods(), type.getDeclaredConstructors()).flatMap(Stream::of);
-        return Stream.concat(Stream.of(type), members).anyMatch(PayloadCodec::hasJacksonAnnotation) ||
-            Stream.concat(Stream.of(type.getSuperclass()), Stream.of(type.getInterfaces()))
-                .filter(Objects::nonNull).anyMatch(PayloadCodec::isAnnotated);
-    }
-
-    private static boolean hasJacksonAnnotation(final AnnotatedElement element)
-    {
-        return Stream.of(element.getAnnotations()).anyMatch(each ->
-            each.annotationType().isAnnotationPresent(JacksonAnnotation.class) ||
-            each.annotationType().isAnnotationPresent(JacksonAnnotationsInside.class));
-    }
-
-    /**
-     * Like {@link #write}, but returns null if JSON keeps the payload. It also does if only JSON can store an equal
-     * payload, for example by copying a view.
-     */
-    public byte[] writeUnlessJson(final Object payload)
-    {
-        final Loss loss = Values.isLeaf(payload) ? Loss.NOTHING : lossOf(payload);
-        try
+        if (Values.isLeaf(payload))
         {
-            return loss == Loss.NOTHING ? null : write(payload);
+            return Loss.NOTHING;
         }
-        catch (final IllegalArgumentException ex)
-        {
-            if (loss == Loss.MEANING)
-            {
-                throw ex;
-            }
-            return null;
-        }
-    }
-
-    /** Whether a payload has neither a comparator nor a subclass, so that JSON gives an equal one. */
-    public boolean survivesAsJson(final Object payload)
-    {
-        return Values.isLeaf(payload) || lossOf(payload) != Loss.MEANING;
-    }
-
-    private Loss lossOf(final Object payload)
-    {
         final ObjectNumbers mutables = new ObjectNumbers();
         final MutableSearch search = new MutableSearch(layout);
         Loss loss = Loss.NOTHING;
@@ -115,7 +59,7 @@ public final class PayloadCodec
                 isMutable = Array.getLength(value) > 0;
                 parts = value instanceof Object[] items ? Stream.of(items) : Stream.empty();
             }
-            else if (kind != null && CollectionKind.comparatorOf(value) == null)
+            else if (kind != null && JdkCollections.comparatorOf(value) == null)
             {
                 loss = kind.reorders() ? Loss.STRUCTURE : loss;
                 isMutable = kind.isMutable();

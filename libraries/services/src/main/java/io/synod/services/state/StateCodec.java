@@ -8,9 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.synod.ReplicatedStateMachine;
-import io.synod.services.json.Mappers;
 import io.synod.services.json.Schema;
-import io.synod.services.json.StateClass;
 
 /**
  * Writes, reads and proves the fields of a service while one version is active. {@code instances} always returns a new
@@ -18,11 +16,10 @@ import io.synod.services.json.StateClass;
  */
 public interface StateCodec
 {
-    static StateCodec of(final StateTypes types, final StateClass state, final Schema active)
+    /** Returns the codec of a version in format 2. */
+    static StateCodec of(final StateTypes types, final Schema active)
     {
-        return active.has(Schema.FORMAT) ?
-            new GraphCodec(types, Layout.of(types, active)) :
-            new JsonCodec(types, Mappers.forState(active, state), active);
+        return new GraphCodec(types, Layout.of(types, active));
     }
 
     /** Streams bytes that are equal on all members. Returns an estimate of the state's heap; 0 in format 1. */

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.databind.JavaType;
@@ -33,10 +34,17 @@ final class StateScan
      *
      * @param instance   null if the service writes its own snapshots.
      * @param timer      null if it has no timers.
-     * @param isReleased whether release 1.0.0 accepts the classes.
+     * @param fitsUnshaped whether an unshaped version can have the classes.
+     * @param unshaped   how such a version keeps each class.
      */
     record Source(
-        Object instance, Class<?> contextType, JavaType timer, Schema visible, Shapes shapes, boolean isReleased)
+        Object instance,
+        Class<?> contextType,
+        JavaType timer,
+        Schema visible,
+        Shapes shapes,
+        boolean fitsUnshaped,
+        Function<Class<?>, Shape> unshaped)
     {
         JavaType root()
         {
@@ -63,7 +71,7 @@ final class StateScan
     }
 
     /** Leaves out what release 1.0.0 would refuse. */
-    static Map<String, StoredClass> asReleased(final Source source)
+    static Map<String, StoredClass> asUnshaped(final Source source)
     {
         final StateScan scan = new StateScan(source, false);
         Stream.of(scan.root, source.timer).filter(Objects::nonNull).forEach(type -> scan.attempt(type, ""));
@@ -91,9 +99,9 @@ final class StateScan
     private Shape shapeOf(final Class<?> raw)
     {
         // Release 1.0.0 stores any collection of the JDK in a field that an annotation hides.
-        final boolean isAsReleased = !usesShapes || (source.isReleased && Shapes.isOfJdk(raw) &&
+        final boolean isUnshaped = !usesShapes || (source.fitsUnshaped && Shapes.isOfJdk(raw) &&
             (Collection.class.isAssignableFrom(raw) || Map.class.isAssignableFrom(raw)));
-        return isAsReleased ? ReleasedShapes.of(raw) : source.shapes.of(raw);
+        return isUnshaped ? source.unshaped.apply(raw) : source.shapes.of(raw);
     }
 
     /** {@code path} names the fields that lead to the type. */

@@ -3,13 +3,13 @@ package io.synod.services.state;
 
 import java.io.IOException;
 import java.lang.reflect.Field;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -18,6 +18,7 @@ import com.fasterxml.jackson.databind.JavaType;
 
 import io.synod.services.json.Schema;
 import io.synod.services.json.TypeScan;
+import io.synod.services.types.Shape;
 import io.synod.services.types.Shapes;
 
 /**
@@ -53,13 +54,13 @@ public final class StateTypes
     private final StateScan.Source source;
 
     /** For the versions without {@link Schema#SHAPES}. */
-    private final StateTypes released;
+    private final StateTypes unshaped;
 
     private StateTypes(
         final StateScan.Source source,
         final Map<String, StoredClass> classes,
         final String refusal,
-        final Map<String, StoredClass> releasedClasses,
+        final Map<String, StoredClass> unshapedClasses,
         final Constants shared)
     {
         this.source = source;
@@ -72,7 +73,7 @@ public final class StateTypes
         shapes = source.shapes();
         complete = Layout.of(this, name -> true);
         constants = shared != null || root == null ? shared : new Constants(this);
-        released = releasedClasses == null ? this : new StateTypes(source, releasedClasses, refusal, null, constants);
+        unshaped = unshapedClasses == null ? this : new StateTypes(source, unshapedClasses, refusal, null, constants);
     }
 
     /**
@@ -80,6 +81,7 @@ public final class StateTypes
      *
      * @param instance a new instance of the service's class, or null. Its context is not part of the state.
      * @param scan     has seen the same types.
+     * @param unshapedRules how a version without shapes keeps each class.
      * @throws IllegalArgumentException if a class cannot be stored, unless a log may be running with it already.
      */
     public static StateTypes of(
@@ -87,22 +89,23 @@ public final class StateTypes
         final Class<?> contextType,
         final JavaType timer,
         final TypeScan scan,
-        final Shapes shapes)
+        final Shapes shapes,
+        final Function<Class<?>, Shape> unshapedRules)
     {
         final StateScan.Source source =
-            new StateScan.Source(instance, contextType, timer, scan.schema(), shapes, scan.isReleased());
-        final Map<String, StoredClass> released = StateScan.asReleased(source);
+            new StateScan.Source(instance, contextType, timer, scan.schema(), shapes, scan.fitsUnshaped(), unshapedRules);
+        final Map<String, StoredClass> unshaped = StateScan.asUnshaped(source);
         try
         {
-            return new StateTypes(source, StateScan.byShapes(source), null, released, null);
+            return new StateTypes(source, StateScan.byShapes(source), null, unshaped, null);
         }
         catch (final StateException refused)
         {
-            if (!scan.isReleased())
+            if (!scan.fitsUnshaped())
             {
                 throw new IllegalArgumentException(refused.getMessage(), refused.getCause());
             }
-            return new StateTypes(source, released, refused.getMessage(), released, null);
+            return new StateTypes(source, unshaped, refused.getMessage(), unshaped, null);
         }
     }
 
@@ -116,21 +119,22 @@ public final class StateTypes
     }
 
     /** Whether release 1.0.0 accepts the classes. */
-    public boolean isReleased()
+    public boolean fitsUnshaped()
     {
-        return source.isReleased();
+        return source.fitsUnshaped();
     }
 
     /** Returns the classes as a version stores them. */
     public StateTypes in(final Schema version)
     {
-        return version.has(Schema.SHAPES) ? this : released;
+        return version.has(Schema.SHAPES) ? this : unshaped;
     }
 
-    /** The classes that release 1.0.0 finds in the payloads of timers. */
-    Collection<StoredClass> releasedPayloadClasses()
+    /** The classes that an unshaped version finds in the payloads of timers. */
+    public Stream<Class<?>> unshapedPayloadClasses()
     {
-        return StateScan.asReleased(new StateScan.Source(null, null, timer, visible, source.shapes(), true)).values();
+        return StateScan.asUnshaped(new StateScan.Source(null, null, timer, visible, shapes, true, source.unshaped()))
+            .values().stream().map(stored -> stored.type);
     }
 
     Place newRoot(final Supplier<?> instances)

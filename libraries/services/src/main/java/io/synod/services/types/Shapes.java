@@ -86,6 +86,11 @@ public final class Shapes
         this.origin = origin;
     }
 
+    public static Shapes withoutAdapters()
+    {
+        return new Shapes(Map.of(), new Origin(List.of(), List.of(), Origin.Basis.PACKAGE));
+    }
+
     /** Looks at one class, and not at the types of its fields. */
     public Shape of(final Class<?> type)
     {

@@ -29,7 +29,7 @@ final class ServiceMutantTest
         Mutant.of("Format 1 opens envelopes", RULE, "services/RequestRunner.java",
             " || !context.isFormat2())", ")"),
         Mutant.of("A withheld caller passes for none", RULE, "services/RequestRunner.java",
-            "CallerStamps.isWithheld(bytes, length)", "false"),
+            "FormatMarks.isCallerWithheld(bytes, length)", "false"),
         Mutant.of("An envelope opens every method to a prefix", RULE, "services/RequestRunner.java",
             "caller != null && !caller.prefix().isEmpty()", "false"),
         Mutant.of("Callers share their keys", RULE, "services/KeyedOutcomes.java",
@@ -47,12 +47,12 @@ final class ServiceMutantTest
 
     private static final String STATE = "service-state.md";
     private static final String COMPARISON = "services/state/Comparison.java";
-    private static final String MANUAL = "services/ManualProof.java";
+    private static final String MANUAL = "services/ManualVerifier.java";
     private static final String WHOLE = "services/WholeState.java";
     private static final List<Mutant> OF_STATES = List.of(
         Mutant.of("A snapshot is not compared", STATE, "services/state/GraphCodec.java",
             "reserve.onProgress(out)).check(state, copy);", "reserve.onProgress(out));"),
-        Mutant.of("A snapshot of format 1 is not compared", STATE, "services/state/JsonCodec.java",
+        Mutant.of("A snapshot of format 1 is not compared", STATE, "services/state/Format1State.java",
             "reserve::check).check(state, copy);", "reserve::check);"),
         Mutant.of("A proof ignores values", STATE, COMPARISON,
             "require(Objects.equals(live, restored),", "require(true,"),
@@ -75,8 +75,8 @@ final class ServiceMutantTest
         Mutant.of("A manual snapshot may be left unread", STATE, MANUAL, "in.isLeftUnread()", "false"),
         Mutant.of("A class with files gets a second instance", STATE, "services/state/Isolation.java",
             "!isOwn.test(each) || ", ""),
-        Mutant.of("Every payload without annotations is JSON", STATE, "services/Encoding.java",
-            "payloads.writeUnlessJson(payload)", "null"),
+        Mutant.of("Every payload without annotations is JSON", STATE, "services/JsonTimers.java",
+            "? writeUnlessJson(payload)", "? null"),
         Mutant.of("All members hash a large state", STATE, WHOLE,
             "isFormat2 ? MAX_SMALL_LENGTH : Long.MAX_VALUE", "Long.MAX_VALUE"),
         Mutant.of("Format 1 omits a large state from its digest", STATE, WHOLE,

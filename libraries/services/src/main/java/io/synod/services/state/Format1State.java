@@ -14,11 +14,13 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
 import io.synod.ReplicatedStateMachine;
+import io.synod.services.json.Format1Collections;
 import io.synod.services.json.Mappers;
 import io.synod.services.json.Schema;
+import io.synod.services.json.StateClass;
 
-/** Format 1 of the state: the JSON of release 0.3.0, which a log keeps until its next activation. */
-final class JsonCodec implements StateCodec
+/** Format 1 of the state: JSON, which a log keeps until its next activation. */
+public final class Format1State implements StateCodec
 {
     private final StateTypes types;
     private final ObjectMapper mapper;
@@ -27,10 +29,11 @@ final class JsonCodec implements StateCodec
     private final Layout written;
     private final Layout compared;
 
-    JsonCodec(final StateTypes types, final ObjectMapper mapper, final Schema active)
+    public Format1State(final StateTypes types, final StateClass state, final Schema active)
     {
         this.types = types;
-        this.mapper = mapper;
+        mapper = Mappers.forState(active, state, Format1Collections.Reader::new,
+            (type, owner) -> new Format1Collections.Writer(type, owner, state.initialValues(), null));
         written = Layout.of(types, name -> active.has(name) || name.endsWith(StoredClass.VALUE_MARK) ||
             !types.hasVisibleFields(name.split("\\.", 2)[0]));
         compared = Layout.of(types, name -> active.has(name) || !types.visible.has(name));

@@ -19,13 +19,13 @@ import io.synod.services.types.Shapes;
  * The shapes that release 1.0.0 gives to the classes of a state. The versions that it has activated keep them. They
  * omit synthetic fields and those that a library declares transient, so the proof fails if such a field has data.
  */
-final class ReleasedShapes
+public final class UnshapedClasses
 {
-    private ReleasedShapes()
+    private UnshapedClasses()
     {
     }
 
-    static Shape of(final Class<?> type)
+    public static Shape of(final Class<?> type)
     {
         final boolean isCollection = Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type);
         if (type.isEnum() || Values.isLeafType(type) || Scalars.isAtomic(type))

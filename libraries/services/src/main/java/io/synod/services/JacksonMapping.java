@@ -19,6 +19,7 @@ import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
 
 import io.synod.services.calls.CodecException;
+import io.synod.services.json.JsonText;
 import io.synod.services.json.Mappers;
 import io.synod.services.json.Schema;
 import io.synod.services.json.UnknownParts;
@@ -27,7 +28,7 @@ import io.synod.services.json.UnknownParts;
  * Jackson's mapping, for the versions that release 1.0.0 or an earlier one may run. It obeys annotations that hide a
  * field. Its logged calls must replay with the same outcomes, so even its faults have to stay.
  */
-final class ReleasedMapping implements Mapping
+final class JacksonMapping implements Mapping
 {
     private static final ObjectMapper REQUESTS = Mappers.forRequests();
 
@@ -40,16 +41,16 @@ final class ReleasedMapping implements Mapping
     private final Map<Class<?>, ObjectWriter> events = new HashMap<>();
     private final UnknownParts unknown;
 
-    ReleasedMapping(final ServiceInterface service, final Schema schema)
+    JacksonMapping(final ServiceInterface service, final Schema schema)
     {
         final ObjectMapper responses = Mappers.forResponses(schema);
         unknown = new UnknownParts(schema);
         service.methods.values().stream().filter(method -> schema.has(method.element)).forEach(method ->
         {
-            final List<JavaType> types = method.released.parameters().stream().map(ServiceMethod.Value::type).toList();
+            final List<JavaType> types = method.unshaped.parameters().stream().map(ServiceMethod.Value::type).toList();
             methods.put(method, new Active(types.stream().map(REQUESTS::readerFor).toList(),
                 types.stream().anyMatch(type -> !type.isPrimitive() && !type.hasRawClass(String.class)),
-                method.isVoid() ? null : responses.writerFor(method.released.result().type())));
+                method.isVoid() ? null : responses.writerFor(method.unshaped.result().type())));
         });
         service.events.forEach((name, type) ->
         {
@@ -58,19 +59,6 @@ final class ReleasedMapping implements Mapping
                 events.put(type, responses.writerFor(type));
             }
         });
-    }
-
-    /** Jackson throws for some types that the scan accepts, such as a list of decimals. */
-    static boolean canRead(final ServiceMethod.Value parameter)
-    {
-        try
-        {
-            return REQUESTS.readerFor(parameter.type()) != null;
-        }
-        catch (final RuntimeException ex)
-        {
-            return false;
-        }
     }
 
     @Override
@@ -82,7 +70,7 @@ final class ReleasedMapping implements Mapping
     @Override
     public List<String> parametersOf(final ServiceMethod method)
     {
-        return method.released.parameters().stream().map(ServiceMethod.Value::toString).toList();
+        return method.unshaped.parameters().stream().map(ServiceMethod.Value::toString).toList();
     }
 
     @Override
@@ -94,8 +82,8 @@ final class ReleasedMapping implements Mapping
         }
         try (JsonParser in = REQUESTS.getFactory().createParser(request))
         {
-            RequestReader.readName(in);
-            for (final ServiceMethod.Value parameter : method.released.parameters())
+            Mapping.readName(in);
+            for (final ServiceMethod.Value parameter : method.unshaped.parameters())
             {
                 if (in.nextToken() == JsonToken.END_ARRAY)
                 {
@@ -118,7 +106,7 @@ final class ReleasedMapping implements Mapping
     public Object readArgument(final ServiceMethod method, final int index, final JsonParser in)
         throws IOException, Refusal
     {
-        final ServiceMethod.Value parameter = method.released.parameters().get(index);
+        final ServiceMethod.Value parameter = method.unshaped.parameters().get(index);
         String why = "";
         try
         {
@@ -134,7 +122,7 @@ final class ReleasedMapping implements Mapping
         {
             CodecException.rethrowErrors(ex);
             why =
-                pathOf(ex) + (ex instanceof ValueInstantiationException ? ": " + Failures.describe(ex.getCause()) : "");
+                pathOf(ex) + (ex instanceof ValueInstantiationException ? ": " + Refusal.describe(ex.getCause()) : "");
         }
         catch (final InputCoercionException | RuntimeException ex)
         {
@@ -148,13 +136,13 @@ final class ReleasedMapping implements Mapping
         final String path = ex.getPath().stream()
             .map(step -> step.getFieldName() == null ? "[" + step.getIndex() + "]" : "." + step.getFieldName())
             .collect(Collectors.joining());
-        return path.isEmpty() ? "" : " at " + UnknownParts.abridged(path);
+        return path.isEmpty() ? "" : " at " + JsonText.abridged(path);
     }
 
     @Override
     public void writeResult(final ServiceMethod method, final Object result, final JsonGenerator out) throws IOException
     {
-        methods.get(method).result.writeValue(out, method.released.result().unwrap(result));
+        methods.get(method).result.writeValue(out, method.unshaped.result().unwrap(result));
     }
 
     @Override

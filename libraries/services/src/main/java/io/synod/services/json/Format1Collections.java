@@ -25,13 +25,13 @@ import com.fasterxml.jackson.databind.ser.ContextualSerializer;
  * Encodes a collection or map of the state as an array: its {@link CollectionKind}, followed by its items or by
  * alternating keys and values. So any type can be a key.
  */
-final class StateCollections
+public final class Format1Collections
 {
-    private StateCollections()
+    private Format1Collections()
     {
     }
 
-    static final class Writer extends JsonSerializer<Object> implements ContextualSerializer
+    public static final class Writer extends JsonSerializer<Object> implements ContextualSerializer
     {
         private final JavaType type;
         private final ObjectMapper mapper;
@@ -46,7 +46,7 @@ final class StateCollections
         {
         }
 
-        Writer(
+        public Writer(
             final JavaType type,
             final ObjectMapper mapper,
             final Map<Member, Object> initialValues,
@@ -115,11 +115,11 @@ final class StateCollections
         }
     }
 
-    static final class Reader extends JsonDeserializer<Object>
+    public static final class Reader extends JsonDeserializer<Object>
     {
         private final JavaType type;
 
-        Reader(final JavaType type)
+        public Reader(final JavaType type)
         {
             this.type = type;
         }

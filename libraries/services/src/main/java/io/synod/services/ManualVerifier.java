@@ -12,39 +12,46 @@ import io.synod.services.state.Isolation;
 import io.synod.support.Causes;
 
 /**
- * Restores each snapshot of a {@link ManualState} into a second instance, and compares the digests. It never calls the
+ * Restores each snapshot of a {@code ManualState} into a second instance, and compares the digests. It never calls the
  * application's factory, which may open files or return the live instance. Where a second instance could do harm, it
  * reports that the snapshots are not verified.
  */
-final class ManualProof
+final class ManualVerifier
 {
     /** Objects can take ten times the length of their encoding, and other logs need heap too. */
     private static final int FREE_HEAP_PER_BYTE = 20;
 
+    private final Binding binding;
     private final Class<?> type;
     private final LongSupplier freeHeap;
 
     /** Null if there must be no second instance. */
-    private final Function<ServiceContext, Object> instances;
+    private final Function<Object, Object> instances;
 
     /** Why the last snapshot was not verified; null if it was. */
     private volatile String obstacle;
 
     /** {@code first} is as the factory has returned it for {@code context}. */
-    ManualProof(final Object first, final ServiceContext context, final LongSupplier freeHeap)
+    ManualVerifier(final Object first, final ReplicatedContext context, final LongSupplier freeHeap)
     {
         this.freeHeap = freeHeap;
+        binding = context.binding;
         type = first.getClass();
         obstacle = Isolation.obstacleIn(type).orElseGet(() -> isReproducible(first, context) ? null :
             "a constructor that takes nothing or the ServiceContext does not create what its factory does");
-        instances = obstacle == null ? Constructors.factoryOf(ManualState.class, type) : null;
+        instances = obstacle == null ? constructor() : null;
     }
 
-    private boolean isReproducible(final Object first, final ServiceContext context)
+    private Function<Object, Object> constructor()
+    {
+        return Constructors.factoryOf(binding.manualType(), type, binding.contextType());
+    }
+
+    private boolean isReproducible(final Object first, final ReplicatedContext context)
     {
         try
         {
-            return Isolation.areAlike(first, Constructors.factoryOf(ManualState.class, type).apply(context));
+            return Isolation.areAlike(first, constructor().apply(context));
         }
         catch (final IllegalArgumentException needsArguments)
         {
@@ -59,7 +66,7 @@ final class ManualProof
     }
 
     /** Creates second instances; null if those could do harm. */
-    Function<ServiceContext, Object> instances()
+    Function<Object, Object> instances()
     {
         return instances;
     }
@@ -73,27 +80,27 @@ final class ManualProof
     }
 
     /** Returns a snapshot whose {@code writeTo} throws if its bytes do not restore. */
-    Snapshot snapshot(final ManualState state, final ReplicatedContext context) throws IOException
+    Snapshot snapshot(final Object state, final ReplicatedContext context) throws IOException
     {
         if (instances == null)
         {
             return take(state);
         }
-        return new Proven(context.copy(), state.digest(), take(state));
+        return new Verified(context.copy(), binding.digest(state), take(state));
     }
 
-    private static Snapshot take(final ManualState state)
+    private Snapshot take(final Object state)
     {
-        return Objects.requireNonNull(state.snapshot(), "ManualState.snapshot must not return null");
+        return Objects.requireNonNull(binding.snapshot(state), "ManualState.snapshot must not return null");
     }
 
-    private final class Proven implements Snapshot
+    private final class Verified implements Snapshot
     {
-        private final ServiceContext context;
+        private final ReplicatedContext context;
         private final long digest;
         private final Snapshot snapshot;
 
-        Proven(final ServiceContext context, final long digest, final Snapshot snapshot)
+        Verified(final ReplicatedContext context, final long digest, final Snapshot snapshot)
         {
             this.context = context;
             this.digest = digest;
@@ -121,10 +128,10 @@ final class ManualProof
             final long restoredDigest;
             try
             {
-                final ManualState copy = (ManualState)LiveState.loaded(instances.apply(context));
-                copy.restore(in);
-                LiveState.loaded(copy);
-                restoredDigest = copy.digest();
+                final Object copy = binding.onLoaded(instances.apply(context));
+                binding.restore(copy, in);
+                binding.onLoaded(copy);
+                restoredDigest = binding.digest(copy);
             }
             catch (final IOException | RuntimeException | OutOfMemoryError ex)
             {
