@@ -14,6 +14,9 @@ import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 
+import io.synod.services.client.ServiceStub;
+import io.synod.services.contract.Annotations;
+import io.synod.services.contract.ServiceInterface;
 import io.synod.services.types.ClassCache;
 import io.synod.services.types.Instances;
 import io.synod.services.types.Origin;

@@ -7,6 +7,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 import io.synod.ReplicatedStateMachine;
+import io.synod.services.contract.Annotations;
+import io.synod.services.runtime.Binding;
+import io.synod.services.runtime.Constructors;
+import io.synod.services.runtime.ReplicatedContext;
 import io.synod.services.state.StateTypes;
 
 /** Gives the runtime access to the interfaces of this package. */

@@ -17,6 +17,8 @@ import io.synod.StateTable;
 import io.synod.Versioned;
 import io.synod.annotation.Internal;
 import io.synod.failure.Reason;
+import io.synod.services.runtime.JarLoader;
+import io.synod.services.runtime.ServiceMachine;
 import io.synod.support.ServiceBuild;
 import io.synod.support.ServiceState;
 

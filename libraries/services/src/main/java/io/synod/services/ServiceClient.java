@@ -10,6 +10,14 @@ import java.util.function.Consumer;
 import io.synod.Consistency;
 import io.synod.OrderedLog;
 import io.synod.SynodException;
+import io.synod.services.client.EventPoller;
+import io.synod.services.client.HeldPresence;
+import io.synod.services.client.KeyedStream;
+import io.synod.services.client.ServiceStub;
+import io.synod.services.client.Waits;
+import io.synod.services.contract.EncodedCall;
+import io.synod.services.contract.IdempotencyKey;
+import io.synod.services.oldformats.JacksonCalls;
 
 /**
  * Calls a {@link Service}, listens to its events and holds presences.

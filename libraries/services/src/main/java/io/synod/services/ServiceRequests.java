@@ -4,6 +4,9 @@ package io.synod.services;
 import java.time.Duration;
 
 import io.synod.Caller;
+import io.synod.services.client.HeldPresence;
+import io.synod.services.contract.Envelope;
+import io.synod.services.contract.IdempotencyKey;
 
 /** Builds requests for a simulation, beyond the plain calls of {@link Service#encode}. */
 public final class ServiceRequests

@@ -10,8 +10,7 @@
  * <dt>Advanced</dt>
  * <dd>{@link OwnPackages}, {@link ServiceRequests}</dd>
  * </dl>
- * May import: {@code io.synod.services.calls},
- * {@code io.synod.services.json}, {@code io.synod.services.events}, {@code io.synod.services.state},
- * {@code io.synod.services.types}, Jackson, and {@code io.synod}.
+ * May import: the packages below this one, Jackson, and {@code io.synod}. They reach the types of this package only
+ * through {@code ApiBinding} and {@code AnnotationReader}.
  */
 package io.synod.services;

@@ -17,6 +17,9 @@ import org.junit.jupiter.api.Test;
 
 import io.synod.Caller;
 import io.synod.SynodException;
+import io.synod.services.contract.Envelope;
+import io.synod.services.contract.IdempotencyKey;
+import io.synod.services.contract.Refusal;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -24,7 +24,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import io.synod.Caller;
+import io.synod.services.contract.Refusal;
+import io.synod.services.contract.ServiceInterface;
 import io.synod.services.events.EventQuery;
+import io.synod.services.runtime.RequestReader;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;

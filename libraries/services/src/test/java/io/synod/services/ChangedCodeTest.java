@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.opentest4j.ValueWrapper;
 
+import io.synod.services.runtime.JarLoader;
 import io.synod.services.state.CodeHash;
 import io.synod.support.ServiceHistory;
 

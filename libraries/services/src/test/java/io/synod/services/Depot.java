@@ -24,6 +24,8 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.logging.Logger;
 
+import io.synod.services.runtime.Failures;
+
 /** A service for fuzzing. It has every kind of type in its requests, results, events, timers and state. */
 @Emits({Depot.Parcel.class, Depot.Notice.class})
 interface Depot

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.Test;
 
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.services.client.KeyedStream;
+import io.synod.services.client.ResponseDecoder;
 import io.synod.services.events.EventPage;
 import io.synod.services.events.EventQuery;
 import io.synod.support.Causes;
@@ -30,8 +32,8 @@ class EventsTest
     private List<Object> events(final long after, final String... keys)
     {
         final EventPage page = host.events(after, keys);
-        return page == null ? List.of() :
-            page.items().stream().map(item -> Host.responsesOf(Shop.class).decodeEvent(item.json(), Object.class)).toList();
+        return page == null ? List.of() : page.items().stream()
+            .map(item -> Host.responsesOf(Shop.class).decodeEvent(item.json(), Object.class)).toList();
     }
 
     @Test

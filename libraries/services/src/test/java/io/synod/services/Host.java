@@ -23,6 +23,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.OrderedLog;
 import io.synod.ReplicatedStateMachine;
+import io.synod.services.client.ResponseDecoder;
+import io.synod.services.contract.EncodedCall;
 import io.synod.services.events.EventPage;
 import io.synod.services.events.EventQuery;
 import io.synod.services.json.Schema;

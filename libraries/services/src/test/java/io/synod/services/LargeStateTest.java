@@ -21,6 +21,8 @@ import io.synod.Caller;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.node.SynodClient;
+import io.synod.services.runtime.ServiceRights;
+import io.synod.services.runtime.StateQuota;
 import io.synod.testing.LocalCluster;
 import io.synod.testkit.Steady;
 

@@ -22,6 +22,8 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 
 import io.synod.ReplicatedStateMachine.Snapshot;
+import io.synod.services.runtime.ManualVerifier;
+import io.synod.services.runtime.ReplicatedContext;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -6,6 +6,8 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import io.synod.services.runtime.DigestChain;
+
 /** Generates the source of a service with random classes. Its field {@code FILL} builds a random object graph. */
 final class RandomClasses
 {

@@ -13,10 +13,16 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.fuzz.FuzzTarget;
 import io.synod.fuzz.Messages;
 import io.synod.services.calls.Codecs;
+import io.synod.services.contract.Refusal;
+import io.synod.services.contract.Responses;
+import io.synod.services.contract.ServiceInterface;
+import io.synod.services.contract.ServiceMethod;
+import io.synod.services.contract.ShapeMapping;
 import io.synod.services.events.EventPage;
 import io.synod.services.events.EventQuery;
 import io.synod.services.json.Mappers;
 import io.synod.services.json.Schema;
+import io.synod.services.runtime.RequestReader;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;

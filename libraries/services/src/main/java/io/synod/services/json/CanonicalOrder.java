@@ -34,7 +34,7 @@ public final class CanonicalOrder
     }
 
     /** Returns the items of a collection, or the entries of a map, in the order in which to write them. */
-    static Collection<?> itemsOf(final Object value, final ObjectWriter keys) throws IOException
+    public static Collection<?> itemsOf(final Object value, final ObjectWriter keys) throws IOException
     {
         return JdkCollections.hasDefinedOrder(value) ? itemsOf(value) : sorted(value, keys::writeValueAsBytes);
     }

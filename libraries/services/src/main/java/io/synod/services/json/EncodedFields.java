@@ -17,6 +17,8 @@ import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.introspect.VisibilityChecker;
 
+import io.synod.services.oldformats.CollectionKind;
+
 /** Tells Jackson to encode fields and record components, and nothing else. */
 final class EncodedFields extends JacksonAnnotationIntrospector
 {

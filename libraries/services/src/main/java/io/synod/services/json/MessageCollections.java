@@ -13,7 +13,7 @@ import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializerProvider;
 
 /** Writes the collections and maps of arguments, results, events and timers, with hash tables in a canonical order. */
-final class MessageCollections extends JsonSerializer<Object>
+public final class MessageCollections extends JsonSerializer<Object>
 {
     private final JavaType type;
     private final ObjectMapper mapper;
@@ -55,7 +55,7 @@ final class MessageCollections extends JsonSerializer<Object>
         out.writeEndObject();
     }
 
-    static void write(
+    public static void write(
         final Object item,
         final JsonSerializer<Object> serializer,
         final JsonGenerator out,

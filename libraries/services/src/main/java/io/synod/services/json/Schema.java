@@ -40,9 +40,9 @@ public record Schema(SortedMap<String, String> elements)
     /** Commands may not have null for a primitive field. */
     public static final String STRICT_NULLS = SINCE_FORMAT_2 + "strictNulls";
 
-    static final String OBJECT = "object";
-    static final String ENUM = "enum";
-    static final String SEALED = "sealed interface";
+    public static final String OBJECT = "object";
+    public static final String ENUM = "enum";
+    public static final String SEALED = "sealed interface";
     static final String CUSTOM = "custom encoding";
 
     /** A method, an event, a type or a part of a type in format 1, or a detail of one. */

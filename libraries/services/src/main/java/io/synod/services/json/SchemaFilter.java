@@ -21,7 +21,7 @@ import com.fasterxml.jackson.databind.ser.ResolvableSerializer;
  * Writes only the fields that a schema has, sorted by name, so that new code writes the same bytes as the code of that
  * version. It also rejects objects that would come back changed.
  */
-final class SchemaFilter extends BeanSerializerModifier
+public final class SchemaFilter extends BeanSerializerModifier
 {
     /** The attribute with the set of mutable objects that have been written. Without it, objects may repeat. */
     static final String WRITTEN = "synod.written";
@@ -62,7 +62,7 @@ final class SchemaFilter extends BeanSerializerModifier
 
     /** Fails if a mutable object has been written before. */
     @SuppressWarnings("unchecked")
-    static void rejectAlias(final Object value, final SerializerProvider provider) throws JsonMappingException
+    public static void rejectAlias(final Object value, final SerializerProvider provider) throws JsonMappingException
     {
         final Set<Object> written = (Set<Object>)provider.getAttribute(WRITTEN);
         if (written != null && !written.add(value))

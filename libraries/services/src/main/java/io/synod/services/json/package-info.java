@@ -6,8 +6,7 @@
  * <pre>
  *   TypeScan --&gt; Schema         checks the types at startup, and describes them
  *   Mappers  --&gt; SchemaFilter   writes only the fields of the active version
- *            --&gt; SealedTypes, Format1Collections, MessageCollections, Scalars
- *   UnknownParts                finds what a request has and the active version lacks
+ *            --&gt; SealedTypes, MessageCollections, Scalars
  * </pre>
  *
  * May import: {@code io.synod.services.types}, Jackson, and {@code io.synod}.

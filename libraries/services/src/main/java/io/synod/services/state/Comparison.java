@@ -32,7 +32,7 @@ import io.synod.services.types.Shapes;
  * Walks a live and a restored state together. It compares classes, fields, order, comparators, and which objects are
  * identical, and so finds what an encoding omits. It knows the objects only through their {@link Anatomy}.
  */
-final class Comparison
+public final class Comparison
 {
     /** The contents of two values that remain to be compared. */
     private static final class Frame
@@ -93,7 +93,7 @@ final class Comparison
     private Anatomy.Part field;
     private Scope scope;
 
-    Comparison(final Marks marks, final boolean isFormat1, final Progress progress)
+    public Comparison(final Marks marks, final boolean isFormat1, final Progress progress)
     {
         this.marks = marks;
         this.isFormat1 = isFormat1;
@@ -102,14 +102,14 @@ final class Comparison
     }
 
     /** Such fields may differ between members, so they must not affect what an activation does. */
-    Comparison withoutOpaqueFields()
+    public Comparison withoutOpaqueFields()
     {
         checksOpaqueFields = false;
         return this;
     }
 
     /** Throws at the first difference, and names its field. It names no value, because those may be secret. */
-    void check(final Object live, final Object restored) throws IOException
+    public void check(final Object live, final Object restored) throws IOException
     {
         try
         {

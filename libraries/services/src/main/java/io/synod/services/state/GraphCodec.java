@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 import io.synod.ReplicatedStateMachine;
 
 /** Format 2 of the state: an object graph. */
-final class GraphCodec implements StateCodec
+public final class GraphCodec implements StateCodec
 {
     private static final int HEAP_PER_KEY = 40;
     private static final Object NULL = new Object();
@@ -27,7 +27,7 @@ final class GraphCodec implements StateCodec
     private final StateTypes types;
     private final Layout layout;
 
-    GraphCodec(final StateTypes types, final Layout layout)
+    public GraphCodec(final StateTypes types, final Layout layout)
     {
         this.types = types;
         this.layout = layout;

@@ -12,14 +12,14 @@ import java.util.Optional;
  * Ends a proof before it exhausts the heap. The JVM clears a soft reference before any thread gets an {@link
  * OutOfMemoryError}. That frees the reserve for the other threads, and tells the proof to drop its copy.
  */
-final class HeapReserve
+public final class HeapReserve
 {
     private static final int BLOCK_LENGTH = 128 << 10;
     private static final int SHARES_OF_HEAP = 16;
     private static final int STEPS_PER_FLUSH = 1 << 16;
 
     /** Work that needs much heap, and keeps none of it. */
-    interface Proof
+    public interface Proof
     {
         void run(HeapReserve reserve) throws IOException;
     }
@@ -30,12 +30,12 @@ final class HeapReserve
     private long wanted;
     private long reserved;
 
-    HeapReserve(final long maxLength)
+    public HeapReserve(final long maxLength)
     {
         this.maxLength = maxLength;
     }
 
-    static void during(final Proof proof) throws IOException
+    public static void during(final Proof proof) throws IOException
     {
         try
         {
@@ -54,7 +54,7 @@ final class HeapReserve
     }
 
     /** Grows with the encoded state, so that a small state costs nothing. */
-    void grow(final int bytes) throws IOException
+    public void grow(final int bytes) throws IOException
     {
         check();
         wanted = Math.min(maxLength, wanted + 2L * bytes);
@@ -75,7 +75,7 @@ final class HeapReserve
         }
     }
 
-    void check() throws IOException
+    public void check() throws IOException
     {
         if (blocks.get() == null && reserved > 0)
         {

@@ -14,7 +14,7 @@ import io.synod.services.json.Schema;
 import io.synod.services.json.SealedTypes;
 
 /** What is written for each class of the application: in one version, or on the way to the next. */
-record Layout(Map<Class<?>, Form> forms, Marks marks)
+public record Layout(Map<Class<?>, Form> forms, Marks marks)
 {
     /**
      * How the instances of one class are written.
@@ -42,13 +42,13 @@ record Layout(Map<Class<?>, Form> forms, Marks marks)
     }
 
     /** Returns what a version stores in format 2. */
-    static Layout of(final StateTypes types, final Schema active)
+    public static Layout of(final StateTypes types, final Schema active)
     {
         return of(types, name -> active.has(StateTypes.element(name)));
     }
 
     /** {@code isActive} selects among names such as {@code Order} and {@code Order.price}. */
-    static Layout of(final StateTypes types, final Predicate<String> isActive)
+    public static Layout of(final StateTypes types, final Predicate<String> isActive)
     {
         final Map<Class<?>, Form> forms = new HashMap<>();
         types.classes.values().stream().filter(stored -> stored.isUndeclared || isActive.test(stored.name))

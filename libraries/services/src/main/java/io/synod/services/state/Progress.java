@@ -4,7 +4,7 @@ package io.synod.services.state;
 import java.io.IOException;
 
 /** Is called for each step of a long walk, and may end the walk by throwing. */
-interface Progress
+public interface Progress
 {
     void onStep() throws IOException;
 }

@@ -44,7 +44,7 @@ public final class StateTypes
     final JavaType timer;
 
     /** The types as Jackson sees them. */
-    final Schema visible;
+    public final Schema visible;
     final Class<?> contextType;
     final Shapes shapes;
 
@@ -92,8 +92,8 @@ public final class StateTypes
         final Shapes shapes,
         final Function<Class<?>, Shape> unshapedRules)
     {
-        final StateScan.Source source =
-            new StateScan.Source(instance, contextType, timer, scan.schema(), shapes, scan.fitsUnshaped(), unshapedRules);
+        final StateScan.Source source = new StateScan.Source(
+            instance, contextType, timer, scan.schema(), shapes, scan.fitsUnshaped(), unshapedRules);
         final Map<String, StoredClass> unshaped = StateScan.asUnshaped(source);
         try
         {
@@ -110,7 +110,7 @@ public final class StateTypes
     }
 
     /** Throws if no snapshot can be complete. */
-    void checkStorable() throws IOException
+    public void checkStorable() throws IOException
     {
         if (refusal != null)
         {
@@ -143,7 +143,7 @@ public final class StateTypes
     }
 
     /** Whether Jackson writes a class field by field. */
-    boolean hasVisibleFields(final String name)
+    public boolean hasVisibleFields(final String name)
     {
         return source.hasVisibleFields(name);
     }

@@ -18,10 +18,10 @@ import io.synod.services.types.Rule;
 import io.synod.services.types.Shape;
 
 /** A class, record or enum that occurs in the state. Only {@link StateScan} changes it. */
-final class StoredClass
+public final class StoredClass
 {
     /** The part that marks a value class in a schema. It affects hashes, so the active version decides. */
-    static final String VALUE_MARK = "equals()";
+    public static final String VALUE_MARK = "equals()";
 
     /** The constant of a singleton. */
     static final String INSTANCE = "INSTANCE";

@@ -17,7 +17,7 @@ import java.util.UUID;
 import io.synod.services.json.Scalars;
 
 /** Encodes the immutable types of the JDK: numbers, strings and times. */
-final class Values
+public final class Values
 {
     private static final Map<Class<?>, Tag> TAGS = new HashMap<>();
     private static final Map<String, Class<?>> TEXTS = new HashMap<>();
@@ -50,7 +50,7 @@ final class Values
     }
 
     /** Whether a type is one of these, or an enum. */
-    static boolean isLeafType(final Class<?> type)
+    public static boolean isLeafType(final Class<?> type)
     {
         return type.isPrimitive() || TAGS.containsKey(type) || type.isEnum();
     }

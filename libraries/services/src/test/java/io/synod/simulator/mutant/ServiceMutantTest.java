@@ -20,23 +20,23 @@ final class ServiceMutantTest
     private static final String RULE = "services.md";
 
     private static final List<Mutant> MUTANTS = List.of(
-        Mutant.of("A client may name its caller", RULE, "services/ServiceRights.java",
+        Mutant.of("A client may name its caller", RULE, "services/runtime/ServiceRights.java",
             "CallerStamps.isStamped(request, offset, length) || ", ""),
-        Mutant.of("Whitespace hides the caller", RULE, "services/CallerStamps.java",
+        Mutant.of("Whitespace hides the caller", RULE, "services/runtime/CallerStamps.java",
             "return !hasPlainName(", "return false && !hasPlainName("),
-        Mutant.of("Format 1 gets callers", RULE, "services/CallerStamps.java",
+        Mutant.of("Format 1 gets callers", RULE, "services/runtime/CallerStamps.java",
             "!hasKey && isFormat1.getAsBoolean()", "false"),
-        Mutant.of("Format 1 opens envelopes", RULE, "services/RequestRunner.java",
+        Mutant.of("Format 1 opens envelopes", RULE, "services/runtime/RequestRunner.java",
             " || !context.isFormat2())", ")"),
-        Mutant.of("A withheld caller passes for none", RULE, "services/RequestRunner.java",
+        Mutant.of("A withheld caller passes for none", RULE, "services/runtime/RequestRunner.java",
             "FormatMarks.isCallerWithheld(bytes, length)", "false"),
-        Mutant.of("An envelope opens every method to a prefix", RULE, "services/RequestRunner.java",
+        Mutant.of("An envelope opens every method to a prefix", RULE, "services/runtime/RequestRunner.java",
             "caller != null && !caller.prefix().isEmpty()", "false"),
-        Mutant.of("Callers share their keys", RULE, "services/KeyedOutcomes.java",
+        Mutant.of("Callers share their keys", RULE, "services/runtime/KeyedOutcomes.java",
             "envelope.caller().name().intern()", "\"\""),
-        Mutant.of("A key serves other arguments", RULE, "services/KeyedOutcomes.java",
+        Mutant.of("A key serves other arguments", RULE, "services/runtime/KeyedOutcomes.java",
             "earlier.fingerprint != attempt.fingerprint", "false"),
-        Mutant.of("A snapshot forgets the keys", RULE, "services/ReplicatedContext.java",
+        Mutant.of("A snapshot forgets the keys", RULE, "services/runtime/ReplicatedContext.java",
             "outcomes.writeTo(out);", "out.writeInt(0);"),
         Mutant.of("Deleted events are skipped silently", RULE, "services/events/EventOverflow.java",
             "lost.addAll(oldest.keys);", ""),
@@ -47,12 +47,12 @@ final class ServiceMutantTest
 
     private static final String STATE = "service-state.md";
     private static final String COMPARISON = "services/state/Comparison.java";
-    private static final String MANUAL = "services/ManualVerifier.java";
-    private static final String WHOLE = "services/WholeState.java";
+    private static final String MANUAL = "services/runtime/ManualVerifier.java";
+    private static final String WHOLE = "services/runtime/WholeState.java";
     private static final List<Mutant> OF_STATES = List.of(
         Mutant.of("A snapshot is not compared", STATE, "services/state/GraphCodec.java",
             "reserve.onProgress(out)).check(state, copy);", "reserve.onProgress(out));"),
-        Mutant.of("A snapshot of format 1 is not compared", STATE, "services/state/Format1State.java",
+        Mutant.of("A snapshot of format 1 is not compared", STATE, "services/oldformats/Format1State.java",
             "reserve::check).check(state, copy);", "reserve::check);"),
         Mutant.of("A proof ignores values", STATE, COMPARISON,
             "require(Objects.equals(live, restored),", "require(true,"),
@@ -66,7 +66,8 @@ final class ServiceMutantTest
         Mutant.of("An immutable custom object has an identity", STATE, "services/state/GraphWriter.java",
             " && CustomObjects.mayChange(value)", ""),
         Mutant.of("A custom encoding may share its contents", STATE, COMPARISON, "checkNotPartlyEncoded(live);", ""),
-        Mutant.of("A static field may change", STATE, "services/LiveState.java", "running.checkConstants();", ""),
+        Mutant.of("A static field may change", STATE, "services/runtime/LiveState.java",
+            "running.checkConstants();", ""),
         Mutant.of("Constants of other classes may be shared", STATE, "services/state/Constants.java",
             "field : foreign)", "field : List.<Field>of())").and("statics.checkUnshared(isInState);", ""),
         Mutant.of("A value class has an identity in a payload", STATE, "services/state/PayloadCodec.java",
@@ -75,7 +76,7 @@ final class ServiceMutantTest
         Mutant.of("A manual snapshot may be left unread", STATE, MANUAL, "in.isLeftUnread()", "false"),
         Mutant.of("A class with files gets a second instance", STATE, "services/state/Isolation.java",
             "!isOwn.test(each) || ", ""),
-        Mutant.of("Every payload without annotations is JSON", STATE, "services/JsonTimers.java",
+        Mutant.of("Every payload without annotations is JSON", STATE, "services/oldformats/JsonTimers.java",
             "? writeUnlessJson(payload)", "? null"),
         Mutant.of("All members hash a large state", STATE, WHOLE,
             "isFormat2 ? MAX_SMALL_LENGTH : Long.MAX_VALUE", "Long.MAX_VALUE"),
@@ -83,9 +84,9 @@ final class ServiceMutantTest
             "isFormat2 ? MAX_SMALL_LENGTH : Long.MAX_VALUE", "MAX_SMALL_LENGTH"),
         Mutant.of("Few commands cannot make a state large", STATE, WHOLE,
             "!encode(probe) && probe.isTooLong()", "false"),
-        Mutant.of("An outdated measurement sets the limit", STATE, "services/StateQuota.java",
+        Mutant.of("An outdated measurement sets the limit", STATE, "services/runtime/StateQuota.java",
             "> measuredSequence", "> 0"),
-        Mutant.of("A snapshot forgets the limit", STATE, "services/StateQuota.java",
+        Mutant.of("A snapshot forgets the limit", STATE, "services/runtime/StateQuota.java",
             "Blocks.write(out, order);", "Blocks.write(out, new byte[0]);"));
 
     private static final String SHAPES = "services/types/Shapes.java";
