@@ -9,12 +9,14 @@ import java.nio.file.Path;
 import javax.tools.ToolProvider;
 
 import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+@Tag("manual")
 final class StandaloneApiTest
 {
     @Test

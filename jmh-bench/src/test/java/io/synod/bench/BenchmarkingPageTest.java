@@ -22,6 +22,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Compiles and runs the example of docs/programming/benchmarking.md on this module's class path. */
+@Tag("manual")
 @Tag("once")
 @Tag("slow")
 final class BenchmarkingPageTest

@@ -25,6 +25,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * With arbitrary bytes in its files, a start either throws a fault that names the place, or finds only records that
  * were appended.
  */
+@Tag("long-rest")
 @Tag("slow")
 final class ArbitraryBytesTest
 {

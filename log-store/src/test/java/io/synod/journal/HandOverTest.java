@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  * Runs the tests of {@link HandOvers} with jcstress, in separate processes. Only in the long form. A shortened one
  * uses the mode {@code quick}, and the same compiler for all actors.
  */
+@Tag("jcstress")
 final class HandOverTest
 {
     private static final String OPENED = "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED";

@@ -26,6 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * default, a hundred with {@code -Dsynod.long=true}, or {@code -Dsynod.kills=N}.
  */
 @Timeout(value = 15, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("long-rest")
 @Tag("slow")
 final class SigkillTest
 {

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +21,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  * Runs this module's {@code *HandOvers} classes with jcstress, in separate processes. Only in the long form. It uses
  * the mode {@code quick}, because so many tests would exceed the module's time limit in the default mode.
  */
+@Tag("jcstress")
 final class ClientHandOverTest
 {
     private static final String OPENED = "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED";

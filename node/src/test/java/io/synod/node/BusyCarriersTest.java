@@ -41,6 +41,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** A virtual thread that gets no carrier thread delays no platform thread of the same client. */
+@Tag("jdk25-quick")
 @Tag("slow")
 final class BusyCarriersTest
 {

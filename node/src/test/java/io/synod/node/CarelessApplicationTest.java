@@ -19,6 +19,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
  * Runs the {@link CarelessApplication} in a heap of 128 MiB. A seed fixes the choices of each thread, but not how the
  * threads interleave. {@code -Dsynod.seed} sets the seed of the first round.
  */
+@Tag("long-node")
 @Tag("slow")
 final class CarelessApplicationTest
 {

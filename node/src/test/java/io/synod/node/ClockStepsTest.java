@@ -30,6 +30,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * process. The steps take libfaketime (Debian's package faketime), and are skipped without it.
  */
 @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("long-node")
 @Tag("slow")
 final class ClockStepsTest
 {

@@ -22,6 +22,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  * it sees both an election and a stall of the whole machine.
  */
 @Timeout(value = 25, unit = TimeUnit.HOURS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("long-timing")
 @Tag("alone")
 @Tag("slow")
 final class IdleTest

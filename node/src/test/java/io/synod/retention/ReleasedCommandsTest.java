@@ -4,6 +4,7 @@ package io.synod.retention;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -12,6 +13,7 @@ import io.synod.quorum.Membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+@Tag("releases")
 final class ReleasedCommandsTest
 {
     /** Each slot has one command, and one slot has lost its header. */

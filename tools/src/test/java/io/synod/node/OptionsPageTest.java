@@ -26,6 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
  * The tables of the manual's options page are generated from the declarations; the text between them is written by
  * hand. This test is in this module because it also needs the options of the gateways.
  */
+@Tag("manual")
 @Tag("once")
 final class OptionsPageTest
 {

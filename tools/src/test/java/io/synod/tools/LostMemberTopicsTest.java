@@ -24,6 +24,7 @@ import io.synod.topics.transactional.TransactionKeys;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Transactions and compaction, when a member of three is lost. */
+@Tag("long-tools")
 @Tag("slow")
 @Tag("once")
 @Timeout(600)

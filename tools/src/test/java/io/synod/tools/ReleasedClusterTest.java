@@ -24,6 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
  * Three killed members of release 1.1.0 open with what they have recorded about each other, and so does their backup.
  * Their main log has subjects, which {@code released/SubjectsWriter.java} describes.
  */
+@Tag("releases")
 @Tag("slow")
 @Tag("once")
 final class ReleasedClusterTest

@@ -37,6 +37,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Members start with old directories, and this test plays a peer that is too old for them. */
+@Tag("releases")
 @Tag("slow")
 @Tag("once")
 final class ReleasedPeerTest

@@ -35,6 +35,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 /** A cluster of the last release is upgraded member by member, while clients of both releases append and read. */
 @Timeout(value = 15, threadMode = Timeout.ThreadMode.SEPARATE_THREAD, unit = TimeUnit.MINUTES)
+@Tag("releases")
 @Tag("slow")
 @Tag("once")
 final class RollingUpgradeTest

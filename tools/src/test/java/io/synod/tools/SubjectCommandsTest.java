@@ -20,6 +20,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** Subjects on the command line, through a backup and a restore, and beside release 1.0.0. */
+@Tag("long-tools")
 @Tag("once")
 @Tag("slow")
 @Timeout(value = 15, threadMode = Timeout.ThreadMode.SEPARATE_THREAD, unit = TimeUnit.MINUTES)

@@ -6,11 +6,13 @@ import java.util.List;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** What members say of commands that they need no longer. */
+@Tag("releases")
 final class ReleasedFrameTest implements SnapshotInbox
 {
     private static final int SEQUENCE_OFFSET = 48;

@@ -7,6 +7,7 @@ import java.util.List;
 
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.Permission;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.synod.testkit.ReleasedData;
@@ -15,6 +16,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The gateway reads the users that release 0.0.3 has stored in the cluster of {@code ReleasedTreeTest}. */
+@Tag("releases")
 final class ReleasedUsersTest
 {
     @Test

@@ -33,6 +33,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
  * records, and committed, aborted and open transactions with offsets. {@code released/KafkaWriter.java} describes the
  * data.
  */
+@Tag("releases")
 @Tag("slow")
 @Tag("once")
 @Timeout(value = 4, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)

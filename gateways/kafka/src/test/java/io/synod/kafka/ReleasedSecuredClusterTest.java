@@ -51,6 +51,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
  * {@code released/kafka-0.2.0.zip} has a backup set, key files, and the directories of three members with Kafka
  * gateways. The client {@code web} may produce to the topic {@code clicks}, and consume it in the group {@code web}.
  */
+@Tag("releases")
 @Tag("slow")
 @Tag("once")
 @EnabledIfSystemProperty(named = "synod.long", matches = "true")

@@ -42,6 +42,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** A Spring Boot application that knows nothing of Synod. */
+@Tag("kafka-apps")
 @Tag("slow")
 @Tag("once")
 class SpringKafkaTest

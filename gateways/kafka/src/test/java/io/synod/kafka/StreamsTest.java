@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** A stateful Kafka Streams application with {@code exactly_once_v2}, and the default timeouts. */
+@Tag("kafka-apps")
 @Tag("slow")
 @Tag("once")
 class StreamsTest

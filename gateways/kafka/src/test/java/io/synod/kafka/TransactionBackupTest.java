@@ -41,6 +41,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Backups that are taken while transactions commit. */
+@Tag("long-gateways")
 @Tag("slow")
 @Tag("once")
 @Timeout(300)

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * Clients can count on what a ZooKeeper promises, whatever fails: {@link GatewayRun} says what that is. With
  * {@code -Dsynod.long=true} in 5,000 runs, or {@code -Dsynod.seeds=N}; {@code -Dsynod.seed=N} begins there.
  */
+@Tag("long-gateways")
 @Tag("once")
 class GatewaySimulationTest
 {

@@ -51,6 +51,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * Synod takes over the files of a real ZooKeeper, which took snapshots while clients were at work. With
  * {@code -Dsynod.long=true} there are 300,000 changes.
  */
+@Tag("long-gateways")
 @Tag("once")
 @Tag("slow")
 class ImportTest

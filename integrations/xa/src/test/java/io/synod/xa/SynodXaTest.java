@@ -81,6 +81,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The API, through Narayana and on real databases. */
+@Tag("manual")
 @Tag("slow")
 class SynodXaTest
 {

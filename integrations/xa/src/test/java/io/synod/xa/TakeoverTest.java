@@ -36,6 +36,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * The proof, with real processes and databases. A teller holds 16 transfers at once, at every {@link Step} and in both
  * orders of the databases, and then something fails. This JVM is the survivor.
  */
+@Tag("long-rest")
 @Tag("slow")
 @Tag("once")
 class TakeoverTest

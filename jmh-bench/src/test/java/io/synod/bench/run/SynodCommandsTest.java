@@ -24,6 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * The commands that ask Synod alone, each for a second or two: that they run to their end, not what they find. Not in
  * short form, which is for another JDK.
  */
+@Tag("long-rest")
 @Tag("slow")
 final class SynodCommandsTest
 {

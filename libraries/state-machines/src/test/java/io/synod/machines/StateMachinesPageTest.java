@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -22,6 +23,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * The code on the pages about state machines is the package {@code bank} of these tests: whole files, without their
  * licence and without the parts between {@code // begin name} and {@code // end name}, which are shown separately.
  */
+@Tag("manual")
 class StateMachinesPageTest
 {
     private static final Path PAGE = Path.of("..", "..", "docs", "programming", "state-machines.md");

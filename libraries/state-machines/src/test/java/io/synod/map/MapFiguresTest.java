@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BiFunction;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.synod.ReplicatedStateMachine;
@@ -26,6 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
  * outside of the heap is right only if the heap is there from the beginning: {@code -Dsynod.testHeap="-Xms2g -Xmx2g
  * -XX:+AlwaysPreTouch"}.
  */
+@Tag("long-rest")
 class MapFiguresTest
 {
     private static final int ENTRIES = Boolean.getBoolean("synod.long") ? 1_000_000 : 300;

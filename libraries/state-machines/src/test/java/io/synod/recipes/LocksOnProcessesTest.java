@@ -31,6 +31,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
  * {@code -Dsynod.events=N}.
  */
 @Timeout(value = 20, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("long-rest")
 @Tag("slow")
 class LocksOnProcessesTest
 {

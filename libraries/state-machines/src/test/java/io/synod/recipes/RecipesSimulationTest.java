@@ -31,6 +31,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What recipes promise, while programs and members pause and die, and links are cut. */
+@Tag("long-rest")
 @Tag("once")
 @Tag("slow")
 class RecipesSimulationTest

@@ -24,6 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * Members come to the same tree while they crash, each client sees positions that only grow, and each member tells its
  * gateway all that happens, as {@link TreeWitness} checks. With {@code -Dsynod.long=true} in 2,000 runs.
  */
+@Tag("long-rest")
 @Tag("once")
 class TreeSimulationTest
 {

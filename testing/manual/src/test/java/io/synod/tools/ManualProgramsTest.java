@@ -22,6 +22,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * Compiles and runs the Java programs of the manual as printed, and compares their output with the page's.
  * {@code -Dsynod.page=TEXT} selects pages.
  */
+@Tag("manual")
 @Tag("slow")
 @Tag("once")
 final class ManualProgramsTest

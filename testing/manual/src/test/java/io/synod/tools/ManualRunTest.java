@@ -28,6 +28,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  * Runs the shell blocks of the manual as printed, with real members. {@code -Dsynod.page=TEXT} selects pages, and
  * {@code -Dsynod.pageTurn=N} every third one, starting at a place that depends on N.
  */
+@Tag("manual")
 @Tag("slow")
 @Tag("once")
 final class ManualRunTest

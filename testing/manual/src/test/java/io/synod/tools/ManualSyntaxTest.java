@@ -16,6 +16,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The real option parsers accept each synod command of the manual, including those that no test can run. */
+@Tag("manual")
 @Tag("once")
 final class ManualSyntaxTest
 {

@@ -22,6 +22,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The marks in the code and the manual's API page agree with {@code synod.publicSources} in the poms. */
+@Tag("manual")
 @Tag("once")
 final class ApiPageTest
 {

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** What is said in several places of the artifacts is the same. */
+@Tag("manual")
 @Tag("once")
 final class ArtifactsTest
 {

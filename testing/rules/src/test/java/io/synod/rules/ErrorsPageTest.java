@@ -15,6 +15,7 @@ import io.synod.failure.Reason;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** The manual's page on errors has a cause and a remedy for every {@link Reason}. */
+@Tag("manual")
 @Tag("once")
 final class ErrorsPageTest
 {

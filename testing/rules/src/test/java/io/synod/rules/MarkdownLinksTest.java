@@ -20,6 +20,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Links in the manual, and names of its pages elsewhere, resolve: in the repository and in the packages. */
+@Tag("manual")
 @Tag("once")
 final class MarkdownLinksTest
 {

@@ -18,6 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** {@code .ci/release}, in a repository whose steps are scripted, and the inputs of the real steps. */
+@Tag("manual")
 @Tag("once")
 @Tag("slow")
 final class ReleaseGateTest

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 /** The house rules, held against the whole repository. What they are, and that each can fail: HouseRulesTest. */
+@Tag("manual")
 @Tag("once")
 class TidyTest
 {

@@ -27,6 +27,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** Clients add to a sum and ask for it, while leaders are killed and frozen. Only in long form. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("long-faults")
 @Tag("slow")
 class HistoryOfProcessesTest
 {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulation;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -9,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
  * Seeds in which members host a state machine: a few from {@code -Dsynod.seed} on, or for {@code -Dsynod.minutes}. With
  * {@code -Dsynod.fresh=true} the clock chooses the first seed.
  */
+@Tag("seeds")
 final class MachineSeedsTest
 {
     private static final int MIN_SEEDS = 3;

@@ -24,6 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Client code in virtual time: right programs pass, wrong ones are found, and dead ones do nothing more. */
+@Tag("long-simulator")
 @Tag("slow")
 class ProgramTest
 {

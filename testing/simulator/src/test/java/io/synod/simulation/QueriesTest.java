@@ -4,6 +4,7 @@ package io.synod.simulation;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.synod.ReplicatedStateMachine;
@@ -13,6 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What machines do when they are asked: right, wrong, or nothing. */
+@Tag("long-simulator")
 class QueriesTest
 {
     private static final int SEEDS = LongForm.count(20, 5000);

@@ -15,6 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The simulator for users: right machines pass, and mistakes are found soon and named well. */
+@Tag("long-simulator")
 @Tag("slow")
 class SimulationTest
 {

@@ -24,6 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 /** Programs that take turns with conditional appends, in each kind of simulation for users. */
+@Tag("long-simulator")
 @Tag("once")
 class SubjectsSimulationTest
 {

@@ -13,6 +13,7 @@ import io.synod.tools.MutantTargets;
  * Breaks the rules of backups and of restores into a running cluster. This code needs threads and files, so tests on
  * real clusters take the simulator's place.
  */
+@Tag("mutants-rest")
 @Tag("once")
 @Tag("slow")
 final class BackupMutantTest

@@ -34,6 +34,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Members and clients with keys, over real sockets. */
+@Tag("long-rest")
 @Tag("slow")
 final class SealedSocketsTest
 {

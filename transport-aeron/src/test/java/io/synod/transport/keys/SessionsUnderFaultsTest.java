@@ -27,6 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * Processes that start again at any time, on a network in virtual time that loses, doubles, delays and reorders
  * datagrams, and sends old ones again. Meanwhile their secret is changed. Each seed is another course of events.
  */
+@Tag("long-rest")
 @Tag("slow")
 final class SessionsUnderFaultsTest
 {

@@ -20,6 +20,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  * Runs each case of "As in Kafka" in docs/reference/limits.md against a real Kafka broker and against Synod. Both must
  * give the result that the page has.
  */
+@Tag("kafka-apps")
 @Tag("slow")
 @Tag("once")
 class AsInKafkaTest

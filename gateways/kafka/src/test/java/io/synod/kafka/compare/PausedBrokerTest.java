@@ -37,6 +37,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  * Shows that Kafka's admin client stalls beside a paused Kafka broker as it does beside a paused member, which blocks
  * the rebalances of Kafka Streams. If a new client passes that point, the manual's advice on hung members is obsolete.
  */
+@Tag("kafka-apps")
 @Tag("slow")
 @Tag("once")
 final class PausedBrokerTest

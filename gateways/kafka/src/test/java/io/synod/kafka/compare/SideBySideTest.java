@@ -27,6 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
  * Sends the same seeded requests to a real Kafka and to Synod, and compares all fields of the responses. The file
  * {@code differences.txt} lists the fields that may differ. {@code -Dsynod.seed} and {@code -Dsynod.steps} vary it.
  */
+@Tag("long-gateways")
 @Tag("slow")
 @Tag("once")
 class SideBySideTest

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import io.synod.simulation.TestSeeds;
 import io.synod.testkit.LongForm;
 
+@Tag("long-gateways")
 @Tag("once")
 @Tag("slow")
 class TransactionSimulationTest

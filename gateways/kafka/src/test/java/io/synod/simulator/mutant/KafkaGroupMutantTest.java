@@ -10,6 +10,7 @@ import org.junit.jupiter.api.TestFactory;
 import io.synod.kafka.groups.GroupSeeds;
 
 /** Breaks each rule of the Kafka gateway's group coordinator, and expects its simulation to notice. */
+@Tag("mutants-rest")
 @Tag("once")
 @Tag("slow")
 class KafkaGroupMutantTest

@@ -15,6 +15,7 @@ import io.synod.kafka.records.TimeLookupTest;
 import io.synod.kafka.records.UnknownProducersTest;
 
 /** Breaks the rules for long and resent batches, a partition's start, and searches by time. */
+@Tag("mutants-rest")
 @Tag("once")
 @Tag("slow")
 class KafkaRecordMutantTest

@@ -11,6 +11,7 @@ import io.synod.kafka.groups.TransactionScripts;
 import io.synod.kafka.groups.TransactionSeeds;
 
 /** Breaks each rule of docs/internals/kafka-transactions.md, and expects the simulation or a script to notice. */
+@Tag("mutants-rest")
 @Tag("once")
 @Tag("slow")
 class KafkaTransactionMutantTest

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** Clients in the simulator notice each mistake that was made on purpose in the tree or in a gateway. */
+@Tag("mutants-rest")
 @Tag("once")
 @Tag("slow")
 class GatewayMutantTest

@@ -26,6 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @EnabledOnOs(OS.LINUX)
+@Tag("manual")
 final class CompareTest
 {
     private static final List<String> SYSTEMS = List.of("synod", "aeron-cluster", "aeron");

@@ -18,6 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * longer, in each of three. Only ratios count, so that a slower machine does not matter. Only in the long form.
  * {@code docs/internals/benchmarks.md} explains what bounds the latency.
  */
+@Tag("long-timing")
 @Tag("slow")
 final class NearTheWireTest
 {

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.TestFactory;
 import io.synod.messaging.AtomicSeeds;
 
 /** Breaks each rule of atomic append, and expects the simulation to notice. */
+@Tag("mutants-rest")
 @Tag("once")
 @Tag("slow")
 class AtomicAppendMutantTest

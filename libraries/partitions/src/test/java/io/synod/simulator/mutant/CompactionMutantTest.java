@@ -10,6 +10,7 @@ import org.junit.jupiter.api.TestFactory;
 import io.synod.topics.compaction.CompactionSeeds;
 
 /** Breaks each rule of compaction, and expects the simulated nodes or the model to notice. */
+@Tag("mutants-rest")
 @Tag("once")
 @Tag("slow")
 class CompactionMutantTest

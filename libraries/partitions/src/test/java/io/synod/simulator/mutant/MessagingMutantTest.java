@@ -10,6 +10,7 @@ import org.junit.jupiter.api.TestFactory;
 import io.synod.messaging.RelaySeeds;
 
 /** Breaks each rule of messaging, and expects the simulation of relays to notice. */
+@Tag("mutants-rest")
 @Tag("once")
 @Tag("slow")
 class MessagingMutantTest

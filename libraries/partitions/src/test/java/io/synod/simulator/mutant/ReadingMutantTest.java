@@ -10,6 +10,7 @@ import org.junit.jupiter.api.TestFactory;
 import io.synod.topics.PartitionCursorTest;
 
 /** Breaks the rules by which a partition is read. */
+@Tag("mutants-rest")
 @Tag("once")
 @Tag("slow")
 class ReadingMutantTest

@@ -12,6 +12,7 @@ import io.synod.recovery.KafkaRepairTest;
 import io.synod.recovery.RecoveredStoreSeeds;
 
 /** Breaks each rule of a recovery's repairs, and expects the simulations of random cuts to notice. */
+@Tag("mutants-rest")
 @Tag("once")
 @Tag("slow")
 final class RecoveryMutantTest

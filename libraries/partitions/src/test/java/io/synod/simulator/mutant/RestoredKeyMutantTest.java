@@ -13,6 +13,7 @@ import io.synod.transactions.RestoredKeyScript;
  * Breaks a rule of the partitioned store that needs a restore between two checks of one transaction. Random schedules
  * find that too rarely, so the simulation follows a script.
  */
+@Tag("mutants-rest")
 @Tag("once")
 @Tag("slow")
 final class RestoredKeyMutantTest

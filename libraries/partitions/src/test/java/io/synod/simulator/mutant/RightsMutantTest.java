@@ -14,6 +14,7 @@ import io.synod.topics.RightsSeeds;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 /** Members give a client exactly what its grants say, and random grants reveal each deliberate mistake. */
+@Tag("mutants-rest")
 @Tag("once")
 @Tag("slow")
 final class RightsMutantTest

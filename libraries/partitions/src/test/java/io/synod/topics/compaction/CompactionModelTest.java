@@ -11,6 +11,7 @@ import io.synod.testkit.LongForm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+@Tag("long-rest")
 @Tag("once")
 @Tag("slow")
 class CompactionModelTest

@@ -29,6 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Compares a cursor with the rule that the first later marker with a record's tag decides that record. */
+@Tag("long-rest")
 @Tag("once")
 class IsolationTest implements RecordSink
 {

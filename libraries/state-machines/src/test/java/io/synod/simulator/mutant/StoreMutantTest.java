@@ -19,6 +19,7 @@ import io.synod.testkit.LongForm;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Programs with a store keep its promises in the simulator, and find mistakes that were made on purpose. */
+@Tag("mutants-rest")
 @Tag("once")
 @Tag("slow")
 class StoreMutantTest

@@ -38,6 +38,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Transfers and list appends on real processes, under the faults that the demo leaves out. */
+@Tag("long-tools")
 @Tag("slow")
 @EnabledIfSystemProperty(named = "synod.long", matches = "true")
 class TransactionsOnProcessesTest

@@ -22,6 +22,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** {@code ./synod demo}, from the first process to the verdict. */
+@Tag("long-tools")
 @Tag("slow")
 final class DemoCommandTest
 {

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.TestFactory;
 import io.synod.commands.nodes.NodeSeeds;
 
 /** The simulation of whole nodes finds each deliberate mistake in the rules of {@code docs/internals/topics.md}. */
+@Tag("mutants-rest")
 @Tag("once")
 @Tag("slow")
 class GroupMutantTest

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.TestFactory;
 import io.synod.commands.bank.SnapshotSeeds;
 
 /** Breaks the rules of snapshot reads, adds and range deletes, and expects their simulation to notice. */
+@Tag("mutants-rest")
 @Tag("once")
 @Tag("slow")
 class SnapshotReadMutantTest

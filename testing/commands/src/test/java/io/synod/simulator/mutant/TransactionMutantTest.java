@@ -10,6 +10,7 @@ import org.junit.jupiter.api.TestFactory;
 import io.synod.commands.bank.TransactionSeeds;
 
 /** Breaks each rule of the partitioned store, and expects its simulation to notice. */
+@Tag("mutants-rest")
 @Tag("once")
 @Tag("slow")
 class TransactionMutantTest

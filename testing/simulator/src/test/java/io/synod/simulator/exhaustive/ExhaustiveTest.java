@@ -17,6 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * Three members, two campaigns, two commands, one crash; loss, copies and reorder. How far it goes:
  * {@code -Dsynod.long=true}, {@code -Dsynod.states=N}.
  */
+@Tag("model-checking")
 @Tag("once")
 @Tag("slow")
 final class ExhaustiveTest

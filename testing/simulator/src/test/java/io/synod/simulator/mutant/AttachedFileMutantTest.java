@@ -15,6 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Runs {@link AttachedFileSeeds} with each fault at each point, and breaks each storage rule for attached files. */
+@Tag("mutants-log")
 @Tag("once")
 @Tag("slow")
 class AttachedFileMutantTest

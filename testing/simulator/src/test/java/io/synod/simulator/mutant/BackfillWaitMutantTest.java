@@ -10,6 +10,7 @@ import org.junit.jupiter.api.TestFactory;
 import io.synod.scripts.BackfillTest;
 
 /** Mistakes in how long a backfill waits for a peer that is down. */
+@Tag("mutants-log")
 @Tag("once")
 @Tag("slow")
 class BackfillWaitMutantTest

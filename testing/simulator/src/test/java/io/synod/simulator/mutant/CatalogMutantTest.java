@@ -18,6 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 /** The catalog keeps its rules in the simulator, which finds each deliberate mistake. */
+@Tag("mutants-log")
 @Tag("once")
 @Tag("slow")
 final class CatalogMutantTest

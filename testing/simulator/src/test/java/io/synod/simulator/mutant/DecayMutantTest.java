@@ -10,6 +10,7 @@ import org.junit.jupiter.api.TestFactory;
 import io.synod.simulator.run.DecayRun;
 
 /** The simulator must find the {@link DecayMutants}. */
+@Tag("mutants-log")
 @Tag("once")
 @Tag("slow")
 class DecayMutantTest

@@ -15,6 +15,7 @@ import io.synod.simulator.run.ReturningPeerRun;
 import io.synod.simulator.run.SnapshotRuns;
 
 /** Breaks rules that random schedules rarely reach. Each has a directed run, whose first seed must kill the mutant. */
+@Tag("mutants-log")
 @Tag("once")
 @Tag("slow")
 final class DirectedMutantTest

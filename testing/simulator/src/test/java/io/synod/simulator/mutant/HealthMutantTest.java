@@ -17,6 +17,7 @@ import io.synod.testkit.LongForm;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 /** Stuck and diverging state machines in the simulator: the real code passes, and each mutant is found. */
+@Tag("mutants-log")
 @Tag("once")
 @Tag("slow")
 final class HealthMutantTest

@@ -19,6 +19,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 /** Each mutant undoes the fix of a defect in a node's own code, which only real processes used to show. */
+@Tag("mutants-log")
 @Tag("once")
 @Tag("slow")
 class HostMutantTest

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** Breaks the rules for who pauses to read a large state, and when. */
+@Tag("mutants-log")
 @Tag("once")
 @Tag("slow")
 final class LargeStateMutantTest

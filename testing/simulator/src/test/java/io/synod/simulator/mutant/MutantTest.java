@@ -22,6 +22,7 @@ import io.synod.simulator.run.WideWindowsRun;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Tests the simulator itself: it must kill each mutant of the core and the clients, and most within a few seeds. */
+@Tag("mutants-core")
 @Tag("once")
 @Tag("slow")
 class MutantTest

@@ -11,6 +11,7 @@ import io.synod.applier.MigrationGateTest;
 import io.synod.retention.OldCodeTest;
 
 /** Breaks the rules for trying the migration of a service, and for deleting its old code. */
+@Tag("mutants-log")
 @Tag("once")
 @Tag("slow")
 final class OldCodeMutantTest

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.TestFactory;
 import io.synod.scripts.ReaderRulesTest;
 
 /** Mistakes in how a leader checks the filter of a name, and the position in a condition. */
+@Tag("mutants-log")
 @Tag("once")
 @Tag("slow")
 final class ReaderMutantTest

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.TestFactory;
 import io.synod.scripts.ProducerTableScript;
 
 /** Breaks the memory of a producer's sequences; see {@link TestScript}. */
+@Tag("mutants-log")
 @Tag("once")
 @Tag("slow")
 final class RecordsMutantTest

@@ -15,6 +15,7 @@ import io.synod.testkit.LongForm;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 /** An operator can trust the readiness probes in the simulator, which finds each deliberate mistake in them. */
+@Tag("mutants-log")
 @Tag("once")
 @Tag("slow")
 final class RestartsMutantTest

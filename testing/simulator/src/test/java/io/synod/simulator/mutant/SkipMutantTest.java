@@ -10,6 +10,7 @@ import org.junit.jupiter.api.TestFactory;
 import io.synod.applier.SkippingTest;
 
 /** Breaks the rules of {@code synod skip}. */
+@Tag("mutants-log")
 @Tag("once")
 @Tag("slow")
 final class SkipMutantTest

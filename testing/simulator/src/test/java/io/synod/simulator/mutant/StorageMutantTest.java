@@ -12,6 +12,7 @@ import io.synod.simulator.environment.DiskTorture;
 import io.synod.simulator.environment.WriteAheadTorture;
 
 /** What the journal's lives on bad disks find: each mistake of {@link StorageMutants}. */
+@Tag("mutants-log")
 @Tag("once")
 @Tag("slow")
 class StorageMutantTest

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.TestFactory;
 import io.synod.scripts.SuspendedLeaderTest;
 
 /** Breaks the rules for read leases on a machine that is suspended. */
+@Tag("mutants-log")
 @Tag("once")
 @Tag("slow")
 final class SuspensionMutantTest

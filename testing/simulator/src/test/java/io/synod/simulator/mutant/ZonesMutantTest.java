@@ -15,6 +15,7 @@ import io.synod.testkit.LongForm;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 /** Zones, priorities and alterations keep their rules in the simulator, which finds each deliberate mistake. */
+@Tag("mutants-log")
 @Tag("once")
 @Tag("slow")
 final class ZonesMutantTest

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Records are damaged while their members run. */
+@Tag("long-simulator")
 @Tag("once")
 @Tag("slow")
 class DecayTest

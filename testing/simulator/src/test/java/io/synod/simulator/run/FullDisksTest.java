@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** All members have full disks for good: they make room by themselves, and the cluster goes on. */
+@Tag("long-simulator")
 @Tag("once")
 @Tag("slow")
 final class FullDisksTest

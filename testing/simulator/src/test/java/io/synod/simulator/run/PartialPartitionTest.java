@@ -26,6 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * ({@code docs/internals/protocol.md} 6 and 11; {@code docs/internals/bugs-of-other-systems.md}, history 22 to 24).
  * The shapes are those of "Omni-Paxos" (EuroSys 2023).
  */
+@Tag("long-simulator")
 @Tag("once")
 @Tag("slow")
 final class PartialPartitionTest

@@ -27,6 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * 2014, figure 3) in the words of this project. Each is a predicate on a history: it holds on those that chance makes,
  * and does not on one that is made to break it.
  */
+@Tag("long-simulator")
 @Tag("once")
 @Tag("slow")
 final class PropertiesTest

@@ -25,6 +25,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * {@code -Dsynod.seed}), so that a green build stays green; for 6 seconds on both processors, or as long as wanted with
  * {@code -Dsynod.minutes=30}. The long form runs a fixed number of seeds, so that a slow machine tests no less.
  */
+@Tag("long-simulator")
 final class SimulatorTest
 {
     private static final int REPLAY_EVERY = 100;

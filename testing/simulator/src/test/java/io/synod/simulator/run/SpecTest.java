@@ -28,6 +28,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
  * {@code docs/internals/spec}, each in a JVM of its own. What a configuration must end in is said by its name:
  * {@code README.md} there.
  */
+@Tag("model-checking")
 @Tag("slow")
 class SpecTest
 {

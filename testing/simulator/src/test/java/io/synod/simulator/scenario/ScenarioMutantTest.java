@@ -17,6 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * Each story is there for a rule. Without the rule it ends otherwise, and shows what goes wrong: a mistake that a story
  * does not notice would make the story worth nothing.
  */
+@Tag("mutants-core")
 @Tag("once")
 @Tag("slow")
 final class ScenarioMutantTest

@@ -24,6 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What runs do is what the model allows; and a trace that was spoilt by hand is refused where it breaks a rule. */
+@Tag("model-checking")
 @Tag("once")
 @Tag("slow")
 final class TraceCheckerTest
