@@ -120,6 +120,7 @@
                                 <include>io/synod/simulator/mutant/**</include>
                                 <include>io/synod/simulator/MemoryCompiler*</include>
                                 <include>io/synod/simulator/environment/DiskTorture*</include>
+                                <include>io/synod/simulator/workload/VersionedHash*</include>
                                 <include>io/synod/simulation/PartialLog*</include>
                                 <include>io/synod/simulation/TestSeeds*</include>
                             </includes>
