@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package bank;
 
+import io.synod.node.ClientConfig;
+import io.synod.node.NodeSetup;
+import io.synod.node.SynodNode;
+import java.util.function.UnaryOperator;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -130,7 +134,7 @@ class CommandsTest
 
     private int leader() throws Exception
     {
-        try (ClusterAdmin admin = ClusterAdmin.connect(SynodClient.builder(members).config()))
+        try (ClusterAdmin admin = SynodClient.builder(members).connectAdmin())
         {
             return Ballot.memberId(admin.leader(Duration.ofMinutes(1)).orElseThrow().leaderBallot);
         }

@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package bank;
 
+import io.synod.node.ClientConfig;
+import io.synod.node.NodeSetup;
+import io.synod.node.SynodNode;
+import io.synod.node.SynodClient;
+import java.util.function.UnaryOperator;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,7 +48,7 @@ class KafkaTest
         try (EmbeddedKafka kafka = EmbeddedKafka.start();
             Admin admin = Admin.create(Map.of("bootstrap.servers", kafka.bootstrapServers())))
         {
-            directory = kafka.node().config().dataDirectory();
+            directory = kafka.node().setup().dataDirectory();
             admin.createTopics(List.of(new NewTopic(TOPIC, 1, (short)1)
                 .configs(Map.of("cleanup.policy", "compact", "max.compaction.lag.ms", "100")))).all().get();
             final int logId = kafka.node().logs().list("").get().stream()

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 
+import io.synod.annotation.Internal;
 import io.synod.options.OptionValues;
 import io.synod.protocol.ConfigException;
 
@@ -13,7 +14,7 @@ import io.synod.protocol.ConfigException;
  * Configures and creates a client; see {@link SynodClient#builder}. Options that are not set have their defaults. The
  * common options have methods, and {@link #option} sets any client option of {@code docs/reference/options.md} by name.
  * <p>
- * {@link #connect} and {@link #config} validate all values together, and throw a {@link ConfigException} whose message
+ * {@link #connect} validates all values together, and throws a {@link ConfigException} whose message
  * explains how to correct an invalid one.
  */
 public final class ClientBuilder
@@ -65,7 +66,10 @@ public final class ClientBuilder
      * Validates the options without creating a client.
      *
      * @throws ConfigException if an option is invalid or unknown.
+     * @hidden
      */
+    @SuppressWarnings("InvalidBlockTag")
+    @Internal
     public ClientConfig config()
     {
         OptionValues values = OptionValues.DEFAULTS;
@@ -86,6 +90,18 @@ public final class ClientBuilder
      */
     public SynodClient connect()
     {
-        return SynodClient.connect(config());
+        return config().connect();
+    }
+
+    /**
+     * Opens a connection that is only for administration. Unlike {@link SynodClient#admin}, it starts no thread: each
+     * call does its work on the caller's thread. The builder may list only some of the members.
+     *
+     * @return an instance that the caller must close.
+     * @throws ConfigException if an option is invalid or unknown, or the key file cannot be read.
+     */
+    public ClusterAdmin connectAdmin()
+    {
+        return config().connectAdmin();
     }
 }

@@ -1,18 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.node;
 
-import java.nio.file.Path;
 import java.util.Properties;
 
+import io.synod.annotation.Internal;
 import io.synod.client.ClientTimes;
 import io.synod.options.OptionValues;
 import io.synod.protocol.ConfigException;
+import io.synod.transport.aeron.Credentials;
 import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.aeron.TransportConfig;
 import io.synod.transport.client.ClientIdentity;
+import io.synod.transport.keys.Party;
 
 /**
- * The configuration of a remote client.
+ * The validated options of a remote client, from {@link ClientBuilder#config}, for Synod's own tools and gateways.
  *
  * @param members          the members and their addresses.
  * @param clusterName      must match the members' cluster name.
@@ -22,7 +24,10 @@ import io.synod.transport.client.ClientIdentity;
  * @param times            the client's intervals and timeouts.
  * @param maxCommandLength the command size limit in bytes, used until the leader's limit is known.
  * @param transport        sockets, buffers and the media driver.
+ * @hidden
  */
+@SuppressWarnings({"InvalidBlockTag", "exports"})
+@Internal
 public record ClientConfig(
     MemberAddresses members,
     String clusterName,
@@ -31,6 +36,12 @@ public record ClientConfig(
     int maxCommandLength,
     TransportConfig transport)
 {
+    /** The default of the option {@code clusterName}. */
+    public static final String DEFAULT_CLUSTER_NAME = "synod";
+
+    private static final long FNV_BASIS = 0xcbf29ce484222325L;
+    private static final long FNV_PRIME = 0x100000001b3L;
+
     public ClientConfig
     {
         if (clusterName.isEmpty())
@@ -50,30 +61,9 @@ public record ClientConfig(
     }
 
     /**
-     * Returns the defaults, which suit members on this machine and on others.
-     *
-     * @param members the members, as {@code 0=host:port,1=host:port,...}.
-     */
-    public static ClientConfig defaults(final String members)
-    {
-        return OptionViews.client(OptionValues.DEFAULTS.with(NodeOptions.MEMBERS, MemberAddresses.parse(members)));
-    }
-
-    /**
-     * Reads an options file, with one {@code name=value} per line.
-     *
-     * @param properties the file, which must set {@code members}.
-     * @throws ConfigException if an option is invalid or unknown; the message explains how to correct it.
-     */
-    public static ClientConfig load(final Path properties)
-    {
-        return load(Options.read(properties));
-    }
-
-    /**
      * Reads options from properties.
      *
-     * @param properties options named after this record's components, as in {@code times.keepAliveInterval=200ms}.
+     * @param properties the option names and values, as in an options file.
      * @throws ConfigException if an option is invalid or unknown; the message explains how to correct it.
      */
     public static ClientConfig load(final Properties properties)
@@ -81,19 +71,9 @@ public record ClientConfig(
         return OptionViews.client(OptionValues.parse(properties, NodeOptions.ofClient()));
     }
 
-    public ClientConfig withClusterName(final String newClusterName)
-    {
-        return new ClientConfig(members, newClusterName, responseHost, times, maxCommandLength, transport);
-    }
-
     public ClientConfig withResponseHost(final String newResponseHost)
     {
         return new ClientConfig(members, clusterName, newResponseHost, times, maxCommandLength, transport);
-    }
-
-    public ClientConfig withTimes(final ClientTimes newTimes)
-    {
-        return new ClientConfig(members, clusterName, responseHost, newTimes, maxCommandLength, transport);
     }
 
     public ClientConfig withTransport(final TransportConfig newTransport)
@@ -104,6 +84,39 @@ public record ClientConfig(
     /** Returns the cluster identity that every client message carries, so that other clusters ignore it. */
     public ClientIdentity clientIdentity()
     {
-        return new ClientIdentity(NodeConfig.clusterIdOf(clusterName), 0);
+        return identityOf(clusterName);
+    }
+
+    static ClientIdentity identityOf(final String clusterName)
+    {
+        return new ClientIdentity(clusterIdOf(clusterName), 0);
+    }
+
+    /**
+     * Returns the cluster id used in messages and in the journal: the FNV-1a hash of the name, and never 0.
+     *
+     * @param clusterName a non-empty name.
+     */
+    public static long clusterIdOf(final String clusterName)
+    {
+        long hash = FNV_BASIS;
+        for (int i = 0; i < clusterName.length(); i++)
+        {
+            hash = (hash ^ clusterName.charAt(i)) * FNV_PRIME;
+        }
+        return hash == 0 ? 1 : hash;
+    }
+
+    /** See {@link ClientBuilder#connect}. */
+    public SynodClient connect()
+    {
+        return SynodClient.open(this);
+    }
+
+    /** See {@link ClientBuilder#connectAdmin}. */
+    public ClusterAdmin connectAdmin()
+    {
+        final Party party = Credentials.party(transport);
+        return new ClusterAdmin(party, party, new AdminCalls(this));
     }
 }

@@ -22,7 +22,6 @@ import io.synod.failure.Reason;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.Proposal;
 import io.synod.session.Claimant;
-import io.synod.transport.aeron.Credentials;
 import io.synod.transport.aeron.MemberAddress;
 import io.synod.transport.client.MachineVersion;
 import io.synod.transport.client.MemberChange;
@@ -40,7 +39,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 /**
  * Administers a running cluster: reports member status, changes the membership, triggers snapshots, and lists and
  * removes named subscriptions. The {@code synod} commands are built on it. Get one from {@link SynodClient#admin} or
- * {@link SynodNode#admin}, or open a standalone one with {@link #connect}.
+ * {@link SynodNode#admin}, or open a standalone one with {@link ClientBuilder#connectAdmin}.
  * <p>
  * Each method blocks until the members respond or its timeout expires, and throws {@link InterruptedException} if the
  * thread is interrupted. This class is thread-safe; concurrent calls run one at a time.
@@ -110,18 +109,12 @@ public final class ClusterAdmin implements AutoCloseable
     }
 
     /**
-     * Opens a dedicated connection to the members. It starts no thread; each call does its work on the caller's thread.
+     * Returns the configuration, updated with the current members if the cluster has reported a different list.
      *
-     * @param config lists some or all of the members.
-     * @return an instance that the caller must close.
+     * @hidden
      */
-    public static ClusterAdmin connect(final ClientConfig config)
-    {
-        final Party party = Credentials.party(config.transport());
-        return new ClusterAdmin(party, party, new AdminCalls(config));
-    }
-
-    /** Returns the configuration, updated with the current members if the cluster has reported a different list. */
+    @SuppressWarnings("InvalidBlockTag")
+    @Internal
     public synchronized ClientConfig config()
     {
         return calls.config();

@@ -55,7 +55,7 @@ final class ClusterWatch implements Supplier<ClusterView>, AutoCloseable
     {
         while (continueIfWanted())
         {
-            try (ClusterAdmin admin = ClusterAdmin.connect(configs.get()))
+            try (ClusterAdmin admin = configs.get().connectAdmin())
             {
                 watch(admin);
             }

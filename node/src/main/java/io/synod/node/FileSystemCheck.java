@@ -28,12 +28,12 @@ final class FileSystemCheck
         this.system = system;
     }
 
-    void log(final NodeConfig config, final LogLevel level)
+    void log(final NodeSetup setup, final LogLevel level)
     {
         if (level.includes(Level.WARNING))
         {
-            warnings(config.dataDirectory()).forEach(text ->
-                System.getLogger("io.synod").log(Level.WARNING, "member " + config.memberId() + ": " + text));
+            warnings(setup.dataDirectory()).forEach(text ->
+                System.getLogger("io.synod").log(Level.WARNING, "member " + setup.memberId() + ": " + text));
         }
     }
 

@@ -33,7 +33,7 @@ public final class MembersClient implements AutoCloseable
      */
     public static MembersClient open(final ClientConfig config)
     {
-        return new MembersClient(ClusterAdmin.connect(config));
+        return new MembersClient(config.connectAdmin());
     }
 
     /** Returns the leader's status, or null if no leader is known. */

@@ -25,7 +25,7 @@ final class NamedLogsHosting
         {
             return true;
         }
-        final Path directory = setup.config().dataDirectory();
+        final Path directory = setup.dataDirectory();
         final List<Integer> stored = storedIn(directory);
         if (!setup.values().isSet(NodeOptions.NAMED_LOGS))
         {

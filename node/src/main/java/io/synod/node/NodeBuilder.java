@@ -146,8 +146,11 @@ public final class NodeBuilder
     }
 
     /**
-     * Lets a leader answer linearizable queries without asking a majority, for the duration of the lease; see {@link
-     * NodeSetup#withReadLease(Duration)}.
+     * Lets a leader answer linearizable queries for the length of a lease, up to the leader timeout, without confirming
+     * its leadership with a majority. The cost is that a new leader waits equally long before it acknowledges commands.
+     * All members need the option; leaders use the smallest value among them. Leases assume that clocks run at almost
+     * the same rate. A leader whose virtual machine is frozen together with its wall clock may return stale results
+     * when it resumes.
      */
     public NodeBuilder readLease(final Duration lease)
     {
@@ -187,7 +190,10 @@ public final class NodeBuilder
         return set(NodeOptions.OPEN, true);
     }
 
-    /** Serves the status page, metrics and probes, e.g. at {@code 127.0.0.1:9190}; see {@link NodeSetup#withHttp}. */
+    /**
+     * Serves the status page, {@code /metrics}, {@code /livez} and {@code /readyz} at an address such as {@code
+     * 127.0.0.1:9190}. With credentials, the status page needs a token; the metrics and probes do not.
+     */
     public NodeBuilder http(final String address)
     {
         return option(NodeOptions.HTTP.name(), address);
@@ -203,8 +209,9 @@ public final class NodeBuilder
     }
 
     /**
-     * Binds a UDP address that differs from the one in {@code members}, as in a container or behind NAT; see
-     * {@link NodeSetup#withListen}.
+     * Binds a UDP address that differs from the one in {@code members}, as in a container or behind NAT: either {@code
+     * 10.0.0.1:20110}, or only a host, as in {@code 0.0.0.0}. Clients in the node's process receive their responses
+     * there too.
      */
     public NodeBuilder listen(final String address)
     {
@@ -232,19 +239,34 @@ public final class NodeBuilder
         return set(NodeOptions.RETENTION_MAX_BYTES, bytes);
     }
 
-    /** Asks an existing cluster to admit this node if its directory is empty; see {@link NodeSetup#withJoining}. */
+    /**
+     * Asks an existing cluster to admit this node if its directory is empty. Without this, the node helps to form a new
+     * cluster.
+     */
     public NodeBuilder join()
     {
         return set(NodeOptions.JOIN, true);
     }
 
-    /** Rejoins the cluster automatically after the loss of its directory; see {@link NodeSetup#withAutoReplace}. */
+    /**
+     * Rejoins the cluster automatically after the loss of its directory. Leave this off if the directory can be missing
+     * temporarily, as on a disk that is mounted late: the node would start empty, and its old directory would become
+     * unusable.
+     */
     public NodeBuilder autoReplace()
     {
         return set(NodeOptions.AUTO_REPLACE, true);
     }
 
-    /** Lets a majority of the members form a new cluster; see {@link NodeSetup#withStartByMajority}. */
+    /**
+     * Lets a majority of the members form a new cluster. Otherwise the first startup needs all members. The member with
+     * the lowest id must be in that majority, and needs this option; it waits a few seconds for the others. Members
+     * that start later, with empty directories, are admitted automatically.
+     * <p>
+     * The member with the lowest id must not lose its directory until every member has joined once. Otherwise, at a
+     * time when the members of the first cluster are down, it may form a second cluster with the members that never
+     * joined.
+     */
     public NodeBuilder startByMajority()
     {
         return set(NodeOptions.START_BY_MAJORITY, true);

@@ -124,7 +124,7 @@ final class NodeMember implements LocalMember
     /** Like {@link #visitMetrics}, even while the node is closing. */
     void visitAll(final MetricVisitor visitor)
     {
-        MemberNumbers.visit(setup.get().config().memberId(), process, visitor);
+        MemberNumbers.visit(setup.get().memberId(), process, visitor);
         addedMetrics.forEach(source -> source.accept(visitor));
     }
 

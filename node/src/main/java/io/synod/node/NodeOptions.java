@@ -3,10 +3,8 @@ package io.synod.node;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
@@ -40,17 +38,13 @@ import static io.synod.options.OptionType.TEXT;
  * Declares every option of members and clients. Options files, {@link NodeBuilder}, {@link SynodNode#reload} and
  * {@code docs/reference/options.md} are derived from these declarations.
  * <p>
- * To add an option of a member, declare it with {@link #member} and read it with {@link NodeSetup#get}. Do not use
- * {@link #config} for a new option: that needs a new component in {@link NodeConfig}, whose components are released API
- * and cannot change. {@code OptionsPageTest} regenerates {@code options.md}.
+ * To add an option of a member, declare it with {@link #member} and read it with {@link NodeSetup#get}.
+ * {@code OptionsPageTest} regenerates {@code options.md}.
  */
 final class NodeOptions
 {
     private static final List<Option<?>> OF_MEMBER = new ArrayList<>();
     private static final List<Option<?>> OF_CLIENT = new ArrayList<>();
-    /** For each option that is a component of {@link NodeConfig}, a function that copies its value from there. */
-    private static final Map<Option<?>, BiFunction<OptionValues, NodeConfig, OptionValues>> OF_CONFIG =
-        new LinkedHashMap<>();
 
     private static final TransportConfig TRANSPORT = TransportConfig.defaults();
     private static final RetentionConfig RETENTION = RetentionConfig.all();
@@ -58,22 +52,22 @@ final class NodeOptions
     private static final OptionType<MemberAddresses> ADDRESSES = new OptionType<>(
         "`id=host:port,...`", (name, text) -> MemberAddresses.parse(text), MemberAddresses::toString);
 
-    static final Option<Integer> MEMBER_ID = config(NodeConfig::memberId, Option.of("memberId", COUNT,
+    static final Option<Integer> MEMBER_ID = member(Option.of("memberId", COUNT,
         "This member's id in `members`.")
         .required("0").range("0", "63"));
-    static final Option<MemberAddresses> MEMBERS = shared(NodeConfig::members, Option.of("members", ADDRESSES,
+    static final Option<MemberAddresses> MEMBERS = shared(Option.of("members", ADDRESSES,
         "All members with their UDP addresses.")
         .required("0=127.0.0.1:20110,1=127.0.0.1:20120,2=127.0.0.1:20130"));
-    static final Option<Path> DATA_DIRECTORY = config(NodeConfig::dataDirectory, Option.of("dataDirectory", PATH,
+    static final Option<Path> DATA_DIRECTORY = member(Option.of("dataDirectory", PATH,
         "Where this member stores its data. Created if it does not exist.")
         .required("data/member-0"));
-    static final Option<String> CLUSTER_NAME = shared(NodeConfig::clusterName, Option.of("clusterName", TEXT,
+    static final Option<String> CLUSTER_NAME = shared(Option.of("clusterName", TEXT,
         "Separates clusters on one network. Must be the same on all members and clients.")
-        .byDefault(NodeConfig.DEFAULT_CLUSTER_NAME));
-    static final Option<String> KEYS = shared(config -> config.transport().keys(), Option.of("keys", PATH_TEXT,
+        .byDefault(ClientConfig.DEFAULT_CLUSTER_NAME));
+    static final Option<String> KEYS = shared(Option.of("keys", PATH_TEXT,
         "Key file from `synod keys`, unreadable to other users. Encrypts and authenticates all UDP traffic.")
         .byDefault("system property `synod.keys`, or none", NodeOptions::defaultKeys));
-    static final Option<String> SECRET = shared(config -> config.transport().secret(), Option.of("secret",
+    static final Option<String> SECRET = shared(Option.of("secret",
         new OptionType<>("at least 32 random characters", NodeOptions::secret, String::valueOf),
         "The cluster's [secret](../operating/security.md), in place of `keys`. Not allowed on the command line, or " +
         "in a file that other users can read.")
@@ -95,15 +89,14 @@ final class NodeOptions
     static final Option<LogLevel> LOG_LEVEL = member(Option.of("logLevel", OptionType.choice(LogLevel.class),
         "Lowest level that is logged. Audit lines are `info`.")
         .byDefault(LogLevel.INFO).reloadable());
-    static final Option<Durability> DURABILITY = config(NodeConfig::durability,
-        Option.of("durability", OptionType.choice(Durability.class),
+    static final Option<Durability> DURABILITY = member(Option.of("durability", OptionType.choice(Durability.class),
         "`flushed` acknowledges a command after fsync, so it survives a power failure. `written` does not wait for " +
         "fsync: commands survive killed processes, but a member that loses power must be replaced.")
         .byDefault(Durability.FLUSHED));
     static final Option<Boolean> VOLATILE_STORAGE = member(Option.of("volatileStorage", BOOLEAN,
         "Lets a member that serves the network keep its data on tmpfs or in a container's own layer, which lose it.")
         .byDefault(false));
-    static final Option<Integer> SEGMENT_LENGTH = config(NodeConfig::segmentLength, Option.of("segmentLength", SIZE,
+    static final Option<Integer> SEGMENT_LENGTH = member(Option.of("segmentLength", SIZE,
         "Size of a journal file. A data directory keeps the value that it was created with.")
         .byDefault(JournalConfig.DEFAULT_SEGMENT_LENGTH).powerOfTwo("4k", "1g")
         .constraint("must hold `limits.maxBatchLength`"));
@@ -137,24 +130,21 @@ final class NodeOptions
         "before it acknowledges commands. Set it on all members. " +
         "Unsafe if a virtual machine can be frozen with its clock.")
         .byDefault(0L).constraint("at most `timing.leaderTimeout`").advanced());
-    static final Option<Integer> PRIORITY = config(NodeConfig::priority, Option.of("priority", COUNT,
+    static final Option<Integer> PRIORITY = member(Option.of("priority", COUNT,
         "Lower numbers are preferred as leader, and take over once they have caught up. Each step delays a " +
         "candidacy by a quarter of `timing.leaderTimeout`.")
         .byDefault(0).range("0", "8"));
-    static final Option<Long> SESSION_TIMEOUT = config(NodeConfig::sessionTimeoutNs,
-        Option.of("sessionTimeout", DURATION,
+    static final Option<Long> SESSION_TIMEOUT = member(Option.of("sessionTimeout", DURATION,
         "A client that is silent this long loses its session.")
         .byDefault(10_000_000_000L).atLeast("100ms"));
-    static final Option<Integer> MAX_CONNECTIONS = config(NodeConfig::maxConnections, Option.of("maxConnections", COUNT,
+    static final Option<Integer> MAX_CONNECTIONS = member(Option.of("maxConnections", COUNT,
         "Client processes that can be connected at once.")
         .byDefault(1024).range("1", "65536"));
-    static final Option<IdleMode> IDLE_MODE = config(NodeConfig::idleMode,
-        Option.of("idleMode", OptionType.choice(IdleMode.class),
+    static final Option<IdleMode> IDLE_MODE = member(Option.of("idleMode", OptionType.choice(IdleMode.class),
         "What idle threads do. `backoff` sleeps. `yield` and `spin` respond sooner, but use a core per thread.")
         .byDefault(IdleMode.BACKOFF).advanced());
 
-    static final Option<Long> HEARTBEAT_INTERVAL = config(config -> config.timing().heartbeatIntervalNs(),
-        Option.of("timing.heartbeatInterval", DURATION,
+    static final Option<Long> HEARTBEAT_INTERVAL = member(Option.of("timing.heartbeatInterval", DURATION,
         "Time between heartbeats.")
         .byDefault(Timing.defaults().heartbeatIntervalNs()).atLeast("1ns"));
     static final Option<Long> LEADER_TIMEOUT = timing(Timing::leaderTimeoutNs, "timing.leaderTimeout",
@@ -170,39 +160,31 @@ final class NodeOptions
         "How long a stopping leader tries to hand over.")
         .atLeast("1ns").advanced();
 
-    static final Option<Integer> MAX_COMMAND_LENGTH = config(config -> config.limits().maxCommandLength(),
-        Option.of("limits.maxCommandLength", SIZE,
+    static final Option<Integer> MAX_COMMAND_LENGTH = member(Option.of("limits.maxCommandLength", SIZE,
         "Size of the largest command. Set the same value on all members.")
         .byDefault(1 << 20)
         .constraint("at most `limits.maxBatchLength` - 24 and `transport.requestTermLength` / 8 - `1k`"));
-    static final Option<Integer> MAX_BATCH_LENGTH = config(config -> config.limits().maxBatchLength(),
-        Option.of("limits.maxBatchLength", SIZE,
+    static final Option<Integer> MAX_BATCH_LENGTH = member(Option.of("limits.maxBatchLength", SIZE,
         "Size of the largest log entry, which holds one or more commands.")
         .byDefault(1028 << 10).constraint("at most `transport.peerTermLength` / 8 - `1k` and `16383k`").advanced());
-    static final Option<Integer> WINDOW_SLOTS = config(config -> config.limits().windowSlots(),
-        Option.of("limits.windowSlots", COUNT,
+    static final Option<Integer> WINDOW_SLOTS = member(Option.of("limits.windowSlots", COUNT,
         "Entries that can be undecided at once.")
         .byDefault(1024).powerOfTwo("1", "65536").advanced());
-    static final Option<Long> WINDOW_BYTES = config(config -> config.limits().windowBytes(),
-        Option.of("limits.windowBytes", LONG_SIZE,
+    static final Option<Long> WINDOW_BYTES = member(Option.of("limits.windowBytes", LONG_SIZE,
         "Total size of the undecided entries. It also determines " +
         "[how far back a condition reaches](../programming/subjects.md#how-far-back-a-condition-reaches).")
         .byDefault(16L << 20).constraint("at least `limits.maxBatchLength`").advanced());
-    static final Option<Integer> MAX_SESSIONS = config(config -> config.limits().maxSessions(),
-        Option.of("limits.maxSessions", COUNT,
+    static final Option<Integer> MAX_SESSIONS = member(Option.of("limits.maxSessions", COUNT,
         "Concurrent sessions. Each appender has one.")
         .byDefault(1024).range("1", "1048576"));
-    static final Option<Integer> REMEMBERED_REQUESTS = config(config -> config.limits().rememberedRequests(),
-        Option.of("limits.rememberedRequests", COUNT,
+    static final Option<Integer> REMEMBERED_REQUESTS = member(Option.of("limits.rememberedRequests", COUNT,
         "Commands that each session can have in flight. Each session takes 16 bytes of heap times this number. A " +
         "session that is no producer and expects no responses can have eight times as many, up to 8,192.")
         .byDefault(1024).powerOfTwo("1", "65536").constraint("at most 268435456 / `limits.maxSessions`").advanced());
-    static final Option<Integer> FETCH_SLOTS = config(config -> config.limits().fetchSlots(),
-        Option.of("limits.fetchSlots", COUNT,
+    static final Option<Integer> FETCH_SLOTS = member(Option.of("limits.fetchSlots", COUNT,
         "Entries that a member requests at once to fill a gap; up to 64 times as many from a distant member.")
         .byDefault(256).range("1", "65536").advanced());
-    static final Option<Integer> DECIDED_MARK_SLOTS = config(config -> config.limits().decidedMarkSlots(),
-        Option.of("limits.decidedMarkSlots", COUNT,
+    static final Option<Integer> DECIDED_MARK_SLOTS = member(Option.of("limits.decidedMarkSlots", COUNT,
         "How often, in entries, the journal records which entries are decided. After a crash, the member must " +
         "confirm the entries since the last such record with its peers.")
         .byDefault(1024).range("1", "1073741824").advanced());
@@ -319,22 +301,16 @@ final class NodeOptions
         return option;
     }
 
-    private static <T> Option<T> config(final Function<NodeConfig, T> accessor, final Option<T> option)
+    private static <T> Option<T> shared(final Option<T> option)
     {
-        OF_CONFIG.put(option, (values, config) -> values.with(option, accessor.apply(config)));
-        return member(option);
-    }
-
-    private static <T> Option<T> shared(final Function<NodeConfig, T> accessor, final Option<T> option)
-    {
-        return client(config(accessor, option));
+        return client(member(option));
     }
 
     /** Declares a duration option whose default scales with the heartbeat interval. */
     private static Option<Long> timing(final ToLongFunction<Timing> time, final String name, final String description)
     {
         final long heartbeats = time.applyAsLong(Timing.ofHeartbeat(1));
-        return config(config -> time.applyAsLong(config.timing()), Option.of(name, DURATION, description).byDefault(
+        return member(Option.of(name, DURATION, description).byDefault(
             heartbeats + (heartbeats == 1 ? " heartbeat" : " heartbeats"),
             values -> time.applyAsLong(Timing.ofHeartbeat(values.get(HEARTBEAT_INTERVAL)))));
     }
@@ -342,8 +318,7 @@ final class NodeOptions
     private static <T> Option<T> transport(
         final Function<TransportConfig, T> accessor, final String name, final OptionType<T> type, final String text)
     {
-        return shared(config -> accessor.apply(config.transport()),
-            Option.of(name, type, text).byDefault(accessor.apply(TRANSPORT)));
+        return shared(Option.of(name, type, text).byDefault(accessor.apply(TRANSPORT)));
     }
 
     /** All options of a member, in the order of the manual. */
@@ -355,22 +330,6 @@ final class NodeOptions
     static List<Option<?>> ofClient()
     {
         return List.copyOf(OF_CLIENT);
-    }
-
-    static List<Option<?>> ofConfig()
-    {
-        return List.copyOf(OF_CONFIG.keySet());
-    }
-
-    /** Extracts the option values from a {@link NodeConfig} that an application has built. */
-    static OptionValues valuesOf(final NodeConfig config)
-    {
-        OptionValues values = OptionValues.DEFAULTS;
-        for (final BiFunction<OptionValues, NodeConfig, OptionValues> copyValue : OF_CONFIG.values())
-        {
-            values = copyValue.apply(values, config);
-        }
-        return values;
     }
 
     private static String defaultKeys(final OptionValues values)

@@ -40,7 +40,7 @@ public final class SubscriptionsClient implements AutoCloseable
      */
     public static SubscriptionsClient open(final ClientConfig config)
     {
-        return new SubscriptionsClient(ClusterAdmin.connect(config));
+        return new SubscriptionsClient(config.connectAdmin());
     }
 
     /**

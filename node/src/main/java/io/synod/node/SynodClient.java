@@ -40,8 +40,7 @@ public final class SynodClient extends MainLog
     }
 
     /**
-     * Returns a builder, which is the usual way to create a client:
-     * {@code SynodClient.builder(members).keys(file).connect()}.
+     * Returns a builder for a client: {@code SynodClient.builder(members).keys(file).connect()}.
      *
      * @param members the members, as {@code 0=host:port,1=host:port,...}.
      */
@@ -50,14 +49,7 @@ public final class SynodClient extends MainLog
         return new ClientBuilder(members);
     }
 
-    /**
-     * Creates a client from a configuration. It connects on first use.
-     *
-     * @param config lists the members.
-     * @return a client that the caller must close.
-     * @throws io.synod.protocol.ConfigException if the JVM was started without a required flag; the message names it.
-     */
-    public static SynodClient connect(final ClientConfig config)
+    static SynodClient open(final ClientConfig config)
     {
         LibraryVersions.check();
         JvmFlags.check();

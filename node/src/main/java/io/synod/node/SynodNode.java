@@ -57,7 +57,6 @@ import io.synod.transport.keys.Party;
  */
 public final class SynodNode extends MainLog
 {
-    private final NodeConfig config;
     private final ListenAddress listen;
     /** The options currently in effect. */
     private volatile NodeSetup setup;
@@ -73,11 +72,10 @@ public final class SynodNode extends MainLog
     private SynodNode(
         final NodeSetup setup, final NodeProcess process, final PollingThreads threads, final MemberPages pages)
     {
-        super(newConnector(setup, process, threads), setup.config().members().members());
+        super(newConnector(setup, process, threads), setup.members().members());
         this.pages = pages;
         watch = new ClusterWatch(this::clientConfig);
         this.setup = setup;
-        config = setup.config();
         listen = setup.listenAddress();
         this.process = process;
         this.threads = threads;
@@ -96,13 +94,12 @@ public final class SynodNode extends MainLog
     private static LogConnector newConnector(
         final NodeSetup setup, final NodeProcess process, final PollingThreads threads)
     {
-        final NodeConfig config = setup.config();
-        final LogConnector.Owner owner = new LogConnector.Owner("the node of member " + config.memberId(), Party.MEMBER,
-            config.transport().hasCredentials(), ClientTimes.defaults(), config.memberId(),
-            config.limits().maxCommandLength(), process::fault);
-        final SharedChannels channels = SharedChannels.ofNode(process.driver(), config.transport(), config.members(),
-            setup.listenAddress(), config.clientIdentity(), threads);
-        return new LogConnector(owner, channels, () -> config.idleMode().newStrategy(threads));
+        final LogConnector.Owner owner = new LogConnector.Owner("the node of member " + setup.memberId(), Party.MEMBER,
+            setup.transport().hasCredentials(), ClientTimes.defaults(), setup.memberId(),
+            setup.limits().maxCommandLength(), process::fault);
+        final SharedChannels channels = SharedChannels.ofNode(process.driver(), setup.transport(), setup.members(),
+            setup.listenAddress(), setup.clientIdentity(), threads);
+        return new LogConnector(owner, channels, () -> setup.get(NodeOptions.IDLE_MODE).newStrategy(threads));
     }
 
     /**
@@ -142,12 +139,11 @@ public final class SynodNode extends MainLog
     {
         LibraryVersions.check();
         JvmFlags.check();
-        final NodeConfig config = setup.config();
-        final MemberPages pages = setup.http().isEmpty() ? null : openPages(setup);
+        final MemberPages pages = setup.get(NodeOptions.HTTP).isEmpty() ? null : openPages(setup);
         final SynodNode node;
         try
         {
-            final NodeProcess process = NodeProcess.start(config.processConfig(setup), machine, spare);
+            final NodeProcess process = NodeProcess.start(OptionViews.process(setup), machine, spare);
             node = new SynodNode(setup, process, PollingThreads.ofNode(process.driver()), pages);
         }
         catch (final Throwable ex)
@@ -155,7 +151,7 @@ public final class SynodNode extends MainLog
             CloseHelper.quietClose(pages);
             throw ex;
         }
-        FileSystemCheck.OF_PROCESS.log(config, setup.live().logLevel());
+        FileSystemCheck.OF_PROCESS.log(setup, setup.live().logLevel());
         if (node.process.replicaManager() != null)
         {
             node.startNamedLogs(kinds);
@@ -176,9 +172,9 @@ public final class SynodNode extends MainLog
     {
         try
         {
-            final Site site = new Site(setup.get(NodeOptions.ZONE), config.priority());
+            final Site site = new Site(setup.get(NodeOptions.ZONE), setup.get(NodeOptions.PRIORITY));
             final NodeCatalog started = new NodeCatalog(
-                config.memberId(), site, process.replicaManager(), logs, logs.link(), kinds, CatalogProbe.NONE);
+                setup.memberId(), site, process.replicaManager(), logs, logs.link(), kinds, CatalogProbe.NONE);
             catalog = started;
             process.onFault(started::close);
             started.start();
@@ -193,10 +189,10 @@ public final class SynodNode extends MainLog
 
     private static MemberPages openPages(final NodeSetup setup)
     {
-        final NodeConfig config = setup.config();
         final Stream<String> hosts = Stream.concat(setup.get(NodeOptions.HTTP_HOSTS).stream(),
-            Stream.of(config.members().address(config.memberId()).host()));
-        return MemberPages.open(config.memberId(), config.clusterName(), setup.http(), hosts, setup.live().logLevel());
+            Stream.of(setup.address().host()));
+        return MemberPages.open(setup.memberId(), setup.clusterName(), setup.get(NodeOptions.HTTP), hosts,
+            setup.live().logLevel());
     }
 
     @Override
@@ -379,7 +375,7 @@ public final class SynodNode extends MainLog
     public String members()
     {
         final String members = process.member().metrics().members();
-        return members.isEmpty() ? config.members().toString() : members;
+        return members.isEmpty() ? setup.members().toString() : members;
     }
 
     /** Returns the HTTP port, for tests that let the operating system choose it. */
@@ -388,9 +384,10 @@ public final class SynodNode extends MainLog
         return pages.port();
     }
 
-    public NodeConfig config()
+    /** Returns the options that are currently in effect. */
+    public NodeSetup setup()
     {
-        return config;
+        return setup;
     }
 
     /**
@@ -417,22 +414,24 @@ public final class SynodNode extends MainLog
 
     private void log(final Level level, final String text)
     {
-        System.getLogger("io.synod").log(level, "member " + config.memberId() + ": " + text);
+        System.getLogger("io.synod").log(level, "member " + setup.memberId() + ": " + text);
     }
 
     /**
-     * Returns a configuration for other clients of this cluster in this process, such as a {@link ClusterAdmin}. They
-     * use the node's key file, and receive responses at an address of this machine.
+     * Returns a configuration for other clients of this cluster in this process. They use the node's credentials, and
+     * receive responses at an address of this machine.
      *
      * @throws ConfigException if the node listens on all addresses, and there is currently no route to the members.
+     * @hidden
      */
+    @SuppressWarnings("InvalidBlockTag")
+    @Internal
     @Override
     public ClientConfig clientConfig()
     {
-        return ClientConfig.defaults(config.members().toString())
-            .withClusterName(config.clusterName())
-            .withResponseHost(listen.responseHost(config.members()))
-            .withTransport(TransportConfig.defaults().withCredentialsOf(config.transport()));
+        return SynodClient.builder(setup.members().toString()).clusterName(setup.clusterName())
+            .responseHost(listen.responseHost(setup.members())).config()
+            .withTransport(TransportConfig.defaults().withCredentialsOf(setup.transport()));
     }
 
     /**
@@ -450,7 +449,7 @@ public final class SynodNode extends MainLog
         if (process.isInside())
         {
             throw new SynodException(Reason.MISUSE,
-                "the node of member " + config.memberId() + " cannot be closed from " +
+                "the node of member " + setup.memberId() + " cannot be closed from " +
                 "inside a handler of its subscriptions or its state machine: use another thread");
         }
         connector.close(() -> Closing.closeAll(catalog, watch, process, pages));

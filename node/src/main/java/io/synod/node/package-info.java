@@ -11,8 +11,8 @@
  * <dt>For most applications</dt>
  * <dd>{@link AtExit}, {@link ClientBuilder}, {@link NodeBuilder}, {@link SynodClient}, {@link SynodNode}</dd>
  * <dt>Advanced</dt>
- * <dd>{@link ClientConfig}, {@link ClusterAdmin}, {@link DivergenceFault}, {@link IdleMode}, {@link LeaderListener},
- * {@link LoopLog}, {@link MemberChangeResult}, {@link NodeConfig}, {@link NodeFile}, {@link NodeReport},
+ * <dd>{@link ClusterAdmin}, {@link DivergenceFault}, {@link IdleMode}, {@link LeaderListener},
+ * {@link LoopLog}, {@link MemberChangeResult}, {@link NodeFile}, {@link NodeReport},
  * {@link NodeSetup}</dd>
  * <dt>Only for compatibility</dt>
  * <dd>{@link FutureLog}, {@link MainLog}, {@link Options}</dd>

@@ -76,16 +76,16 @@ final class BackupTest
     private static void changeMembers(final TestCluster cluster) throws InterruptedException
     {
         final int follower = (cluster.leader() + 1) % 3;
-        try (ClusterAdmin admin = ClusterAdmin.connect(ClientConfig.defaults(cluster.members())))
+        try (ClusterAdmin admin = SynodClient.builder(cluster.members()).connectAdmin())
         {
             assertEquals(DONE, admin.change(MemberChange.DEMOTE, follower, DEADLINE));
             assertEquals(DONE, admin.change(MemberChange.PROMOTE, follower, DEADLINE));
         }
     }
 
-    private static NodeSetup setup(final NodeConfig config)
+    private static NodeSetup setup(final NodeSetup config)
     {
-        return NodeSetup.of(config).withRetention(new RetentionConfig(0, RetentionConfig.ALL, SEGMENT_LENGTH));
+        return config.with(Setups.retention(new RetentionConfig(0, RetentionConfig.ALL, SEGMENT_LENGTH)));
     }
 
     private Path file()
@@ -97,7 +97,7 @@ final class BackupTest
         final String members, final int member, final long bytesPerSecond, final BooleanSupplier meanwhile)
         throws IOException
     {
-        final ClientConfig config = ClientConfig.defaults(members);
+        final ClientConfig config = SynodClient.builder(members).config();
         final ClientConnection line = ClientConnection.open(config.transport(), config.members(),
             config.clientIdentity(), config.responseHost());
         try (BackupWriter writer = BackupWriter.create(file(), false);
@@ -117,8 +117,8 @@ final class BackupTest
     private Path restore(final String name, final int member, final long through) throws IOException
     {
         final Path restored = directory.resolve(name).resolve("member" + member);
-        Restore.restore(file(), restored, NodeConfig.defaults(member, "0=a:1,1=b:1,2=c:1", restored)
-            .withSegmentLength(SEGMENT_LENGTH).journalConfig(), through);
+        Restore.restore(file(), restored, Setups.of(member, "0=a:1,1=b:1,2=c:1", restored)
+            .with(NodeOptions.SEGMENT_LENGTH, SEGMENT_LENGTH).journalConfig(), through);
         return restored;
     }
 
@@ -134,7 +134,7 @@ final class BackupTest
             final int follower = (cluster.leader() + 1) % 3;
             TestCluster.assertDecided(40_000, cluster.node(follower));
             assertEquals(-1, backupTime(cluster.node(follower)));
-            Files.writeString(cluster.node(follower).config().dataDirectory().resolve("skipped"), "1\n900000\n");
+            Files.writeString(cluster.node(follower).setup().dataDirectory().resolve("skipped"), "1\n900000\n");
             final long startSeconds = System.currentTimeMillis() / 1000;
             backup = backUp(cluster.members(), follower, 4 << 20, () ->
             {
@@ -234,7 +234,7 @@ final class BackupTest
             {
                 final Path restored = restore("new", member, member == 0 ? 10 : 8);
                 nodes[member] = Nodes.start(
-                    NodeConfig.defaults(member, members, restored).withSegmentLength(SEGMENT_LENGTH));
+                    Setups.of(member, members, restored).with(NodeOptions.SEGMENT_LENGTH, SEGMENT_LENGTH));
             }
             TestCluster.await("a refusal", () -> nodes[0].fault() != null || nodes[1].fault() != null);
             for (final SynodNode node : nodes)
@@ -256,14 +256,14 @@ final class BackupTest
     {
         final String members = TestCluster.membersOn(TestCluster.freePorts(1));
         final Path old = directory.resolve("old");
-        try (SynodClient client = SynodClient.connect(ClientConfig.defaults(members));
+        try (SynodClient client = SynodClient.builder(members).connect();
             Appender appender = client.newAppender();
             Subscription subscription =
                 client.subscribe(Start.beginning(), (sequence, timeNs, session, buffer, offset, length) ->
             {
             }))
         {
-            try (SynodNode node = Nodes.start(NodeConfig.defaults(0, members, old)))
+            try (SynodNode node = Nodes.start(Setups.of(0, members, old)))
             {
                 TestCluster.append(appender, 1, 20, TestCluster.NOBODY);
                 assertEquals(20, backUp(members, 0, FAST, () -> false).lastSequence());
@@ -279,7 +279,7 @@ final class BackupTest
             TestCluster.await("nobody leads", () -> appender.poll(TestCluster.NOBODY) == 0 && !appender.isConnected());
             final Path restored = restore("new", 0, Restore.ALL);
             try (SynodNode node = Nodes.start(
-                NodeConfig.defaults(0, members, restored).withSegmentLength(SEGMENT_LENGTH)))
+                Setups.of(0, members, restored).with(NodeOptions.SEGMENT_LENGTH, SEGMENT_LENGTH)))
             {
                 final List<Long> sequences = new ArrayList<>();
                 TestCluster.append(appender, 31, 5, (requestId, sequence, durability) -> sequences.add(sequence));
@@ -300,7 +300,7 @@ final class BackupTest
         final String members = TestCluster.membersOn(TestCluster.freePorts(1));
 
         final ConfigException refused =
-            assertThrows(ConfigException.class, () -> Nodes.start(NodeConfig.defaults(0, members, half)));
+            assertThrows(ConfigException.class, () -> Nodes.start(Setups.of(0, members, half)));
 
         assertTrue(refused.getMessage().contains("synod restore"), refused.getMessage());
     }

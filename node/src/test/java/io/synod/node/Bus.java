@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 import org.agrona.CloseHelper;
 
@@ -38,14 +38,14 @@ final class Bus implements AutoCloseable
 
     Bus(final Path directory)
     {
-        this(directory, null, NodeSetup::of);
+        this(directory, null, UnaryOperator.identity());
     }
 
-    Bus(final Path directory, final ReplicatedStateMachine machine, final Function<NodeConfig, NodeSetup> setup)
+    Bus(final Path directory, final ReplicatedStateMachine machine, final UnaryOperator<NodeSetup> setup)
     {
         cluster = new TestCluster(directory, 1, id -> machine, setup);
         node = cluster.node(0);
-        client = SynodClient.connect(ClientConfig.defaults(cluster.members()));
+        client = SynodClient.builder(cluster.members()).connect();
     }
 
     OrderedLog log(final Side side)

@@ -41,7 +41,7 @@ final class CatchUpTest
     void aMemberThatComesBackVotesAtOnceAndFillsItsHoleBeside()
     {
         try (ProcessCluster cluster = ProcessCluster.start(directory, 3, SEGMENT_LENGTH, ProcessCluster.HEARTBEAT_MS);
-            Load load = new Load(ClientConfig.defaults(cluster.members()))
+            Load load = new Load(SynodClient.builder(cluster.members()).config())
                 .with(1024, 0, 8)
                 .with(1024, 0, 8)
                 .start())

@@ -39,9 +39,9 @@ final class ClientErrorsTest
     void clientsWithUnknownHostsDoNotFillTheLog() throws IOException
     {
         final String members = TestCluster.membersOn(TestCluster.freePorts(1));
-        final NodeConfig config = NodeConfig.defaults(0, members, directory.resolve("member"))
-            .withSegmentLength(4 << 20)
-            .withDurability(Durability.WRITTEN);
+        final NodeSetup config = Setups.of(0, members, directory.resolve("member"))
+            .with(NodeOptions.SEGMENT_LENGTH, 4 << 20)
+            .with(NodeOptions.DURABILITY, Durability.WRITTEN);
         final TransportConfig transport = TransportConfig.defaults();
         try (SynodNode node = Nodes.start(config);
             TransportDriver driver = TransportDriver.launch(transport, complaints::add);
@@ -51,7 +51,7 @@ final class ClientErrorsTest
             for (int i = 1; i <= CLIENTS; i++)
             {
                 final RequestEncoder client =
-                    new RequestEncoder(node.config().clientIdentity(), 0, i, channels.link(0));
+                    new RequestEncoder(node.setup().clientIdentity(), 0, i, channels.link(0));
                 // Longer than a label may be: refused here, and asked of no name server.
                 final String channel = "aeron:udp?endpoint=" + "x".repeat(64) + i + ".example:20110";
                 TestCluster.await("sent", () ->
@@ -73,7 +73,7 @@ final class ClientErrorsTest
         }
     }
 
-    private static long errorsOf(final NodeConfig config)
+    private static long errorsOf(final NodeSetup config)
     {
         try
         {

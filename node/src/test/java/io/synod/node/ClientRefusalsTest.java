@@ -40,11 +40,11 @@ final class ClientRefusalsTest
     @TempDir
     private Path directory;
 
-    private NodeConfig config()
+    private NodeSetup config()
     {
-        return NodeConfig.defaults(0, members, directory.resolve("member"))
-            .withSegmentLength(4 << 20)
-            .withDurability(Durability.WRITTEN);
+        return Setups.of(0, members, directory.resolve("member"))
+            .with(NodeOptions.SEGMENT_LENGTH, 4 << 20)
+            .with(NodeOptions.DURABILITY, Durability.WRITTEN);
     }
 
     @AfterEach
@@ -66,7 +66,7 @@ final class ClientRefusalsTest
     /** By a client of its own: one that stayed would compete for the place that becomes free. */
     private void assertFutureNames(final String option) throws InterruptedException
     {
-        try (SynodClient third = SynodClient.connect(ClientConfig.defaults(members)))
+        try (SynodClient third = SynodClient.builder(members).connect())
         {
             final CompletableFuture<Long> future = third.append(new byte[8]);
             final ExecutionException error = assertThrows(ExecutionException.class, future::get);
@@ -76,8 +76,8 @@ final class ClientRefusalsTest
 
     private void assertNextIsRefused(final long obstacle, final String option) throws InterruptedException
     {
-        try (SynodClient first = SynodClient.connect(ClientConfig.defaults(members));
-            SynodClient second = SynodClient.connect(ClientConfig.defaults(members)))
+        try (SynodClient first = SynodClient.builder(members).connect();
+            SynodClient second = SynodClient.builder(members).connect())
         {
             final Appender served = first.newAppender();
             awaitObstacle(served, 0);
@@ -95,14 +95,14 @@ final class ClientRefusalsTest
     @Test
     void aClientAboveTheLimitOfConnectionsIsToldWhichOptionItIs() throws InterruptedException
     {
-        node = Nodes.start(config().withMaxConnections(1));
+        node = Nodes.start(config().with(NodeOptions.MAX_CONNECTIONS, 1));
         assertNextIsRefused(Appender.CONNECTION_LIMIT, "maxConnections");
     }
 
     @Test
     void theMembersOwnConnectionToTheCatalogTakesNoClientsPlace() throws InterruptedException
     {
-        node = SynodNode.builder(NodeSetup.of(config().withMaxConnections(1))).option("namedLogs", "true").start();
+        node = SynodNode.builder(config().with(NodeOptions.MAX_CONNECTIONS, 1)).option("namedLogs", "true").start();
         node.logs().list("").join();
         assertNextIsRefused(Appender.CONNECTION_LIMIT, "maxConnections");
     }
@@ -110,9 +110,9 @@ final class ClientRefusalsTest
     private void launchWithOneSession()
     {
         final Limits limits = config().limits();
-        node = Nodes.start(config().withLimits(new Limits(
+        node = Nodes.start(config().with(Setups.limits(new Limits(
             limits.windowSlots(), limits.windowBytes(), limits.maxBatchLength(), limits.maxCommandLength(), 1,
-            limits.rememberedRequests(), limits.fetchSlots(), limits.decidedMarkSlots())));
+            limits.rememberedRequests(), limits.fetchSlots(), limits.decidedMarkSlots()))));
     }
 
     @Test
@@ -127,7 +127,7 @@ final class ClientRefusalsTest
     void anIdleAppenderOpensNoNewSessionWhileItsLogIsClosing()
     {
         launchWithOneSession();
-        try (SynodClient client = SynodClient.connect(ClientConfig.defaults(members)))
+        try (SynodClient client = SynodClient.builder(members).connect())
         {
             final Appender closing = client.newAppender();
             awaitObstacle(closing, 0);
@@ -148,9 +148,9 @@ final class ClientRefusalsTest
     @Test
     void aFutureThatIsTriedAgainWhenItIsRefusedSucceedsInTheEnd() throws Exception
     {
-        node = Nodes.start(config().withMaxConnections(1));
-        try (SynodClient first = SynodClient.connect(ClientConfig.defaults(members));
-            SynodClient second = SynodClient.connect(ClientConfig.defaults(members)))
+        node = Nodes.start(config().with(NodeOptions.MAX_CONNECTIONS, 1));
+        try (SynodClient first = SynodClient.builder(members).connect();
+            SynodClient second = SynodClient.builder(members).connect())
         {
             final Appender served = first.newAppender();
             awaitObstacle(served, 0);
@@ -196,10 +196,10 @@ final class ClientRefusalsTest
     void aCommandThatFitsNoFrameOfTheClientIsRefusedAndTheNextGoesOn() throws Exception
     {
         node = Nodes.start(config());
-        final ClientConfig defaults = ClientConfig.defaults(members);
+        final ClientConfig defaults = SynodClient.builder(members).config();
         final int limit = (64 << 10) / 8 - 60;
-        try (SynodClient client = SynodClient.connect(
-            defaults.withTransport(defaults.transport().withRequestTermLength(64 << 10))))
+        try (SynodClient client =
+            defaults.withTransport(defaults.transport().withRequestTermLength(64 << 10)).connect())
         {
             final Appender appender = client.newAppender();
             awaitObstacle(appender, 0);

@@ -35,7 +35,7 @@ final class ClocksChild
     public static void main(final String[] args)
     {
         try (TestCluster cluster = new TestCluster(Path.of(args[0]), 3, null);
-            SynodClient client = SynodClient.connect(ClientConfig.defaults(cluster.members())))
+            SynodClient client = SynodClient.builder(cluster.members()).connect())
         {
             final List<Appender> appenders = List.of(cluster.node(0).newAppender(), client.newAppender());
             while (true)

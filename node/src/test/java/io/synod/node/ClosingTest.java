@@ -51,9 +51,9 @@ final class ClosingTest
     @BeforeEach
     void launches()
     {
-        node = Nodes.start(NodeConfig.defaults(0, members, directory.resolve("member"))
-            .withSegmentLength(4 << 20)
-            .withDurability(Durability.WRITTEN));
+        node = Nodes.start(Setups.of(0, members, directory.resolve("member"))
+            .with(NodeOptions.SEGMENT_LENGTH, 4 << 20)
+            .with(NodeOptions.DURABILITY, Durability.WRITTEN));
     }
 
     @AfterEach
@@ -64,7 +64,7 @@ final class ClosingTest
 
     private SynodClient newClient()
     {
-        return SynodClient.connect(ClientConfig.defaults(members));
+        return SynodClient.builder(members).connect();
     }
 
     @Test
@@ -361,8 +361,7 @@ final class ClosingTest
     void whoWaitsForRoomHearsOfTheEnd() throws Exception
     {
         // given: nobody is at the address, and as many wait as may
-        final SynodClient client = SynodClient.connect(
-            ClientConfig.defaults(TestCluster.membersOn(TestCluster.freePorts(1))));
+        final SynodClient client = SynodClient.builder(TestCluster.membersOn(TestCluster.freePorts(1))).connect();
         final List<CompletableFuture<Long>> futures = new ArrayList<>();
         for (int i = 0; i < WAITING; i++)
         {
@@ -425,8 +424,7 @@ final class ClosingTest
     @Test
     void whyAFutureCouldNotBeginIsTold() throws InterruptedException
     {
-        try (SynodClient client = SynodClient.connect(
-            ClientConfig.defaults(members).withResponseHost("192.0.2.77")))
+        try (SynodClient client = SynodClient.builder(members).responseHost("192.0.2.77").connect())
         {
             final CompletableFuture<Long> future = client.append(new byte[8]);
             final Throwable refusal = assertThrows(ExecutionException.class, future::get).getCause();

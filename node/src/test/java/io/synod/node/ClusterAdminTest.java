@@ -38,7 +38,7 @@ final class ClusterAdminTest
     void theReplyToAChangeSaysThatItIsInForce() throws Exception
     {
         try (TestCluster cluster = new TestCluster(directory, 3, null);
-            ClusterAdmin admin = ClusterAdmin.connect(ClientConfig.defaults(cluster.members())))
+            ClusterAdmin admin = SynodClient.builder(cluster.members()).connectAdmin())
         {
             for (int priority = 1; priority <= 3; priority++)
             {
@@ -72,8 +72,8 @@ final class ClusterAdminTest
         try (TestCluster cluster = new TestCluster(directory, 3, null))
         {
             final int follower = (cluster.leader() + 1) % 3;
-            final String one = ClientConfig.defaults(cluster.members()).members().address(follower).toString();
-            try (ClusterAdmin admin = ClusterAdmin.connect(ClientConfig.defaults(one)))
+            final String one = SynodClient.builder(cluster.members()).config().members().address(follower).toString();
+            try (ClusterAdmin admin = SynodClient.builder(one).connectAdmin())
             {
                 assertEquals(cluster.leader(), leaderOf(admin));
                 assertEquals(cluster.members(), admin.config().members().toString());
@@ -86,7 +86,7 @@ final class ClusterAdminTest
     void aCallEndsInTimeOrWhenItsThreadIsInterrupted() throws Exception
     {
         final String nobody = TestCluster.membersOn(TestCluster.freePorts(1));
-        try (ClusterAdmin admin = ClusterAdmin.connect(ClientConfig.defaults(nobody)))
+        try (ClusterAdmin admin = SynodClient.builder(nobody).connectAdmin())
         {
             assertEquals(ClusterAdmin.Reach.NOBODY, admin.status(Duration.ofMillis(100)).get(0).reach());
             assertEquals(Optional.empty(), admin.leader(Duration.ofMillis(100)));
@@ -107,9 +107,9 @@ final class ClusterAdminTest
         try (TestCluster cluster = new TestCluster(directory, 3, null))
         {
             final int follower = (cluster.leader() + 1) % 3;
-            final String one = ClientConfig.defaults(cluster.members()).members().address(follower).toString();
+            final String one = SynodClient.builder(cluster.members()).config().members().address(follower).toString();
             final ClusterAdmin admin;
-            try (SynodClient client = SynodClient.connect(ClientConfig.defaults(one)))
+            try (SynodClient client = SynodClient.builder(one).connect())
             {
                 admin = client.admin();
                 assertEquals(DONE, admin.change(new MemberOrder(MemberChange.PRIORITY, 1, 5), TIMEOUT));
@@ -132,7 +132,7 @@ final class ClusterAdminTest
     void theAdministratorOfALogDoesNotWaitForAMemberThatWasRemoved() throws Exception
     {
         try (TestCluster cluster = new TestCluster(directory, 3, null);
-            SynodClient client = SynodClient.connect(ClientConfig.defaults(cluster.members())))
+            SynodClient client = SynodClient.builder(cluster.members()).connect())
         {
             final int removed = (cluster.leader() + 1) % 3;
             cluster.node(removed).close();
@@ -152,7 +152,7 @@ final class ClusterAdminTest
     void aCallOverALogEndsWhenItsThreadIsInterruptedOrTheLogIsClosed() throws Exception
     {
         final SynodClient client =
-            SynodClient.connect(ClientConfig.defaults(TestCluster.membersOn(TestCluster.freePorts(1))));
+            SynodClient.builder(TestCluster.membersOn(TestCluster.freePorts(1))).connect();
         final FutureTask<?> interrupted = new FutureTask<>(() -> client.admin().status(Duration.ofDays(1)));
         final FutureTask<?> closed = new FutureTask<>(() -> client.admin().status(Duration.ofDays(1)));
         try (client)

@@ -26,9 +26,9 @@ final class Credentials
         return Party.client(name, Party.Right.parse(rights), prefix);
     }
 
-    NodeSetup setup(final NodeConfig config)
+    NodeSetup setup(final NodeSetup config)
     {
-        return NodeSetup.of(config.withTransport(config.transport().withKeys(clusterFile.toString())));
+        return config.with(NodeOptions.KEYS, clusterFile.toString());
     }
 
     /** Makes credentials from the cluster's file as it is now. */
@@ -44,7 +44,7 @@ final class Credentials
         {
             KeyFile.write(file, KeyFile.read(clusterFile).forClient(party));
         }
-        final ClientConfig config = ClientConfig.defaults(members);
+        final ClientConfig config = SynodClient.builder(members).config();
         return config.withTransport(config.transport().withKeys(file.toString()));
     }
 }

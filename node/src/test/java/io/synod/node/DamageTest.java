@@ -79,7 +79,7 @@ class DamageTest
             Steady.of(SynodNode.builder(id, members, home(id))::option)
             .option("durability", "WRITTEN").option("segmentLength", "4m")).start()));
         client = SynodClient.builder(members).connect();
-        admin = ClusterAdmin.connect(nodes.get(0).clientConfig());
+        admin = nodes.get(0).clientConfig().connectAdmin();
     }
 
     @AfterEach

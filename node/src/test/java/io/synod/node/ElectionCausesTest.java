@@ -56,7 +56,7 @@ final class ElectionCausesTest
     void tellsOfTheFirstElectionAndOfALeaderThatWasStopped() throws Exception
     {
         try (TestCluster cluster = new TestCluster(
-            directory, 3, null, config -> SynodNode.builder(NodeSetup.of(config))
+            directory, 3, null, config -> SynodNode.builder(config)
             .option("timing.handOverTimeout", "3s").setup()))
         {
             await("member \\d: this member leads, ballot \\S+: the first election of this cluster");

@@ -57,7 +57,7 @@ final class FailureReasonsTest
             assertFailure(failureOf(node.query(COMMAND, Consistency.LOCAL)),
                 IllegalStateException.class, Reason.NO_STATE_MACHINE, true);
             assertFailure(failureOf(node.submit(COMMAND)), UnknownOutcomeException.class, Reason.RESULT_LOST, false);
-            assertFailure(failureOf(node.append(new byte[node.config().limits().maxCommandLength() + 1])),
+            assertFailure(failureOf(node.append(new byte[node.setup().maxCommandLength() + 1])),
                 IllegalArgumentException.class, Reason.TOO_LONG, true);
         }
         assertFailure(assertThrows(Exception.class, node::newAppender),

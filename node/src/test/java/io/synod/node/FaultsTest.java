@@ -91,7 +91,7 @@ final class FaultsTest
 
     private static Load newLoad(final String members)
     {
-        return new Load(ClientConfig.defaults(members))
+        return new Load(SynodClient.builder(members).config())
             .with(Load.OPEN, 500, 8)
             .with(Load.OPEN, 500, 200)
             .with(16, 500, 8)

@@ -40,7 +40,7 @@ final class FirstStartsTest
 
     private NodeSetup setup(final int id, final String others)
     {
-        return NodeSetup.of(TestCluster.steady(NodeConfig.defaults(id, others, directory.resolve("m" + id))));
+        return TestCluster.steady(Setups.of(id, others, directory.resolve("m" + id)));
     }
 
     private static long votersAt(final ClusterAdmin admin)
@@ -51,14 +51,14 @@ final class FirstStartsTest
     @Test
     void majorityBeginsAndTheThirdGetsItsPlaceWhenItComes() throws Exception
     {
-        nodes.put(0, Nodes.start(setup(0, members).withStartByMajority(true)));
+        nodes.put(0, Nodes.start(setup(0, members).with(NodeOptions.START_BY_MAJORITY, true)));
         nodes.put(1, Nodes.start(setup(1, members)));
         assertTrue(nodes.get(1).awaitTakingPart(Duration.ofSeconds(30)));
         assertEquals(1, nodes.get(1).append("early".getBytes(StandardCharsets.UTF_8)).get(30, TimeUnit.SECONDS));
 
         nodes.put(2, Nodes.start(setup(2, members)));
         assertTrue(nodes.get(2).awaitTakingPart(Duration.ofSeconds(30)));
-        try (ClusterAdmin admin = ClusterAdmin.connect(ClientConfig.defaults(members)))
+        try (ClusterAdmin admin = SynodClient.builder(members).connectAdmin())
         {
             TestCluster.await("a vote for the third", () -> votersAt(admin) == 0b111);
         }
@@ -72,8 +72,8 @@ final class FirstStartsTest
     {
         final String alone = members.substring(0, members.indexOf(','));
         nodes.put(0, Nodes.start(setup(0, alone)));
-        nodes.put(1, Nodes.start(setup(1, members).withJoining(true)));
-        try (ClusterAdmin operator = ClusterAdmin.connect(ClientConfig.defaults(members)))
+        nodes.put(1, Nodes.start(setup(1, members).with(NodeOptions.JOIN, true)));
+        try (ClusterAdmin operator = SynodClient.builder(members).connectAdmin())
         {
             assertEquals(
                 MemberChangeResult.DONE, MembersComeAndGoTest.changeOnceAsked(operator, MemberChange.ADMIT, 1));

@@ -59,10 +59,10 @@ final class FullDisksTest
         return directory.resolve("member" + memberId);
     }
 
-    private NodeSetup setup(final NodeConfig config)
+    private NodeSetup setup(final NodeSetup config)
     {
-        return NodeSetup.of(config.withDurability(Durability.FLUSHED))
-            .withRetention(new RetentionConfig(keptBytes, RetentionConfig.ALL, 256 << 20));
+        return config.with(NodeOptions.DURABILITY, Durability.FLUSHED)
+            .with(Setups.retention(new RetentionConfig(keptBytes, RetentionConfig.ALL, 256 << 20)));
     }
 
     /** Runs a test with small disks for some members. */
@@ -214,7 +214,7 @@ final class FullDisksTest
     private void fillUpBesideTwoSnapshots() throws Exception
     {
         try (TestCluster cluster = new TestCluster(directory, 1, id -> new Constant(6 << 20), this::setup);
-            ClusterAdmin operator = ClusterAdmin.connect(ClientConfig.defaults(cluster.members())))
+            ClusterAdmin operator = SynodClient.builder(cluster.members()).connectAdmin())
         {
             final SynodNode node = cluster.node(0);
             for (int i = 0; i < 2; i++)
@@ -241,7 +241,7 @@ final class FullDisksTest
     private void changeMembersOnAFullDisk() throws Exception
     {
         try (TestCluster cluster = new TestCluster(directory, 1, null, this::setup);
-            ClusterAdmin operator = ClusterAdmin.connect(ClientConfig.defaults(cluster.members())))
+            ClusterAdmin operator = SynodClient.builder(cluster.members()).connectAdmin())
         {
             final SynodNode node = cluster.node(0);
             append(node, COMMANDS_OF_A_FILE);

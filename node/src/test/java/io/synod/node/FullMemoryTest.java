@@ -64,7 +64,7 @@ final class FullMemoryTest
             List.of("-Djava.io.tmpdir=" + temporary), NodeChild.class,
             "0", members, directory.resolve("member").toString(), "WRITTEN", Integer.toString(4 << 20), "60")
             .redirectErrorStream(true).start();
-        try (SynodClient client = SynodClient.connect(ClientConfig.defaults(members)))
+        try (SynodClient client = SynodClient.builder(members).connect())
         {
             assertTrue(member.inputReader().lines().anyMatch(NodeChild.SEATED::equals), "the member has ended");
             assertEquals(1, temporary.toFile().list((parent, name) -> name.startsWith("synod-")).length);
@@ -109,20 +109,20 @@ final class FullMemoryTest
     private void fill(final Path memory) throws Exception
     {
         final String members = TestCluster.membersOn(TestCluster.freePorts(1));
-        final NodeConfig defaults = NodeConfig.defaults(0, members, directory.resolve("member"));
+        final NodeSetup defaults = Setups.of(0, members, directory.resolve("member"));
         final List<SynodClient> clients = new ArrayList<>();
         try (SynodNode node = Nodes.start(defaults
-            .withSegmentLength(4 << 20)
-            .withDurability(Durability.WRITTEN)
-            .withTransport(defaults.transport().withDriverDirectory(memory.resolve("driver").toString()))))
+            .with(NodeOptions.SEGMENT_LENGTH, 4 << 20)
+            .with(NodeOptions.DURABILITY, Durability.WRITTEN)
+            .with(NodeOptions.DRIVER_DIRECTORY, memory.resolve("driver").toString())))
         {
             // given: clients come until there is no room
             final List<Appender> appenders = new ArrayList<>();
             while (appenders.size() < MAX_CLIENTS && connects(appenders))
             {
-                final ClientConfig config = ClientConfig.defaults(members);
+                final ClientConfig config = SynodClient.builder(members).config();
                 final SynodClient client =
-                    SynodClient.connect(config.withTransport(config.transport().withRequestTermLength(64 << 10)));
+                    config.withTransport(config.transport().withRequestTermLength(64 << 10)).connect();
                 clients.add(client);
                 appenders.add(client.newAppender());
             }

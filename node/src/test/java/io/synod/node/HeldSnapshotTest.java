@@ -115,7 +115,7 @@ final class HeldSnapshotTest
         final RetentionConfig retention = new RetentionConfig(0, RetentionConfig.ALL, SEGMENT_LENGTH);
         // A leader asks for a copy once per leader timeout, which must be shorter than the time between snapshots.
         try (TestCluster cluster = new TestCluster(directory, 3, i -> machines[i],
-            config -> NodeSetup.of(config.withTiming(Timing.defaults())).withRetention(retention)))
+            config -> config.with(Setups.timing(Timing.defaults())).with(Setups.retention(retention))))
         {
             int copies = 0;
             for (int round = 0; round < 30 && copies < 3; round++)

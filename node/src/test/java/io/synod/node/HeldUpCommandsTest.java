@@ -56,7 +56,8 @@ final class HeldUpCommandsTest
     void keepAlivesQueriesAndNamedLogsDoNotWaitBehindCommands()
     {
         final SharedChannels channels = new SharedChannels(CONFIG, members,
-            ClientConfig.defaults("0=127.0.0.1:1").clientIdentity(), "127.0.0.1", PollingThreads.ofClient(CONFIG));
+            SynodClient.builder("0=127.0.0.1:1").config().clientIdentity(), "127.0.0.1",
+                PollingThreads.ofClient(CONFIG));
         final LogRoute route = new LogRoute("other", () -> {});
         route.update(2, 1);
         try (TransportDriver driver = TransportDriver.launch(CONFIG, HeldUpCommandsTest::fail);

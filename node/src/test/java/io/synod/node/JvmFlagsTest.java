@@ -39,8 +39,8 @@ final class JvmFlagsTest
         public static void main(final String[] args)
         {
             try (AutoCloseable log = args.length == 1 ?
-                SynodClient.connect(ClientConfig.defaults(args[0])) :
-                Nodes.start(NodeConfig.defaults(0, args[0], Path.of(args[1]))))
+                SynodClient.builder(args[0]).connect() :
+                Nodes.start(Setups.of(0, args[0], Path.of(args[1]))))
             {
                 System.out.println("has opened " + log);
             }

@@ -90,7 +90,7 @@ final class KeyFilesTest
     {
         final long deadlineNs = System.nanoTime() + TestCluster.DEADLINE_NS;
         final ClientConfig config = node.clientConfig();
-        try (ClusterAdmin admin = ClusterAdmin.connect(config))
+        try (ClusterAdmin admin = config.connectAdmin())
         {
             while (true)
             {
@@ -116,7 +116,7 @@ final class KeyFilesTest
         final String first = Keys.fingerprintText(KeyFile.read(current).fingerprint());
         distribute(current, 0, 1, 2);
         try (TestCluster cluster = new TestCluster(directory, 3, null, config ->
-            NodeSetup.of(config.withTransport(config.transport().withKeys(fileOf(config.memberId()).toString())))))
+            config.with(NodeOptions.KEYS, fileOf(config.memberId()).toString())))
         {
             final SynodNode node = cluster.node(0);
             awaitLine("member 0: loaded the key file, fingerprint " + first);
@@ -134,7 +134,7 @@ final class KeyFilesTest
             KeyFile.renew(current);
             KeyFile.retire(current);
             distribute(current, 0, 1);
-            awaitFindings(node, "member 2 at " + cluster.node(2).config().members().address(2).endpoint() +
+            awaitFindings(node, "member 2 at " + cluster.node(2).setup().members().address(2).endpoint() +
                 " does not respond, and its host uses a secret that is not in the key file of members",
                 "one more failure would stop the cluster");
 

@@ -53,14 +53,14 @@ final class KeysTest
     private Path directory;
     private final Keys cluster = Keys.create();
     private String members;
-    private NodeConfig config;
+    private NodeSetup config;
 
     @BeforeEach
     void configure()
     {
         members = TestCluster.membersOn(TestCluster.freePorts(1));
-        final NodeConfig open = NodeConfig.defaults(0, members, directory.resolve("0")).withSegmentLength(4 << 20);
-        config = open.withTransport(open.transport().withKeys(write("cluster", cluster)));
+        final NodeSetup open = Setups.of(0, members, directory.resolve("0")).with(NodeOptions.SEGMENT_LENGTH, 4 << 20);
+        config = open.with(NodeOptions.KEYS, write("cluster", cluster));
     }
 
     private String write(final String name, final Keys keys)
@@ -72,9 +72,9 @@ final class KeysTest
 
     private SynodClient client(final String name, final String rights)
     {
-        final ClientConfig open = ClientConfig.defaults(members);
+        final ClientConfig open = SynodClient.builder(members).config();
         final Keys keys = cluster.forClient(Party.client(name, Party.Right.parse(rights)));
-        return SynodClient.connect(open.withTransport(open.transport().withKeys(write(name, keys))));
+        return open.withTransport(open.transport().withKeys(write(name, keys))).connect();
     }
 
     @Test
@@ -141,7 +141,7 @@ final class KeysTest
         final MemberAddress address = MemberAddresses.parse(members).address(0);
         final long[] read = new long[1];
         final int[] mostPolls = new int[1];
-        try (SynodNode node = Nodes.start(config.withDurability(Durability.WRITTEN));
+        try (SynodNode node = Nodes.start(config.with(NodeOptions.DURABILITY, Durability.WRITTEN));
             SynodClient billing = client("billing", "append,read");
             Subscription log =
                 billing.subscribe(Start.beginning(), (sequence, timeNs, session, buffer, offset, length) ->
@@ -209,7 +209,7 @@ final class KeysTest
     @Test
     void withoutTheFileNothingIsOpened()
     {
-        final NodeConfig wrong = config.withTransport(config.transport().withKeys(directory + "/none.keys"));
+        final NodeSetup wrong = config.with(NodeOptions.KEYS, directory + "/none.keys");
 
         assertTrue(assertThrows(ConfigException.class, () -> Nodes.start(wrong)).getMessage()
             .endsWith("none.keys does not exist; 'synod keys new' creates a key file"));

@@ -103,7 +103,7 @@ final class KilledStartsTest
     private static long append(final String members)
     {
         final long beginNs = System.nanoTime();
-        try (SynodClient client = SynodClient.connect(ClientConfig.defaults(members));
+        try (SynodClient client = SynodClient.builder(members).connect();
             Appender appender = client.newAppender())
         {
             TestCluster.append(appender, 1, 1, TestCluster.NOBODY);

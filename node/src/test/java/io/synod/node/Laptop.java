@@ -65,8 +65,8 @@ public final class Laptop implements AutoCloseable
 
     public static void main(final String[] args) throws Exception
     {
-        final ClientConfig config = ClientConfig.defaults(args[1]).withResponseHost(args[3]);
-        try (SynodClient client = SynodClient.connect(config.withTransport(config.transport().withKeys(args[2]))))
+        final ClientConfig config = SynodClient.builder(args[1]).responseHost(args[3]).config();
+        try (SynodClient client = config.withTransport(config.transport().withKeys(args[2])).connect())
         {
             final List<OrderedLog> logs = List.of(client, client.log(LOG));
             final List<List<Listener>> listeners = logs.stream().map(log -> List.of(

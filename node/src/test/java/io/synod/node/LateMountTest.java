@@ -74,7 +74,7 @@ final class LateMountTest
     {
         final String members = IntStream.range(0, nodes.length).mapToObj(each -> each + "=127.0.0.1:" + ports[each])
             .collect(Collectors.joining(","));
-        final NodeConfig config = NodeConfig.defaults(id, members, directory.resolve("volume" + id).resolve("data"));
-        nodes[id] = Nodes.start(NodeSetup.of(TestCluster.steady(config)).withAutoReplace(true));
+        final NodeSetup config = Setups.of(id, members, directory.resolve("volume" + id).resolve("data"));
+        nodes[id] = Nodes.start(TestCluster.steady(config).with(NodeOptions.AUTO_REPLACE, true));
     }
 }

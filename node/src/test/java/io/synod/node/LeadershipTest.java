@@ -115,7 +115,7 @@ final class LeadershipTest
             told.awaitLeaderOf(node);
             blocked.await();
             assertEquals(1, node.append(new byte[1]).get());
-            final Path ownDirectory = node.config().dataDirectory();
+            final Path ownDirectory = node.setup().dataDirectory();
             TestCluster.await("what was thrown is in the error log", () -> hasError(ownDirectory));
         }
         told.awaitEnd();
@@ -172,11 +172,11 @@ final class LeadershipTest
     void aClientWaitsForALeader() throws Exception
     {
         final String members = TestCluster.membersOn(TestCluster.freePorts(1));
-        final SynodClient client = SynodClient.connect(ClientConfig.defaults(members));
+        final SynodClient client = SynodClient.builder(members).connect();
         try (client)
         {
             assertFalse(client.awaitLeader(Duration.ofMillis(100)));
-            try (SynodNode node = Nodes.start(NodeConfig.defaults(0, members, directory)))
+            try (SynodNode node = Nodes.start(Setups.of(0, members, directory)))
             {
                 assertTrue(client.awaitLeader(Duration.ofSeconds(30)));
                 TestCluster.await("the member publishes that it leads", () -> node.leaderMemberId() == 0);

@@ -182,7 +182,7 @@ final class LentBuffersTest
     {
         final Machine machine = new Machine();
         try (TestCluster cluster = new TestCluster(directory, 1, i -> machine);
-            SynodClient client = SynodClient.connect(ClientConfig.defaults(cluster.members())))
+            SynodClient client = SynodClient.builder(cluster.members()).connect())
         {
             assertEquals(7, client.submit(new byte[] {7, 8, 9}).get()[0]);
             for (final OrderedLog log : List.of(cluster.node(0), client))

@@ -56,13 +56,13 @@ final class ListenTest
         final Path keys = directory.resolve("cluster.keys");
         KeyFile.write(keys, Keys.create());
         final String file = hasKeys ? keys.toString() : "";
-        final ClientConfig open = ClientConfig.defaults(members);
+        final ClientConfig open = SynodClient.builder(members).config();
         final InetAddress outer = InetAddress.getByAddress(new byte[] { 127, 0, 0, 2 });
         try (PortMapping mapping = new PortMapping(new InetSocketAddress(outer, ports[1]),
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), ports[2]));
             SynodNode near = builder(0, members).option("keys", file).start();
             SynodNode mapped = builder(1, members).option("keys", file).listen("127.0.0.1:" + ports[2]).start();
-            ClusterAdmin admin = ClusterAdmin.connect(open.withTransport(open.transport().withKeys(file))))
+            ClusterAdmin admin = open.withTransport(open.transport().withKeys(file)).connectAdmin())
         {
             assertTrue(near.awaitLeader(LONG) && mapped.awaitLeader(LONG));
             for (final int leader : new int[] { 0, 1 })
@@ -91,7 +91,7 @@ final class ListenTest
         {
             try (SynodNode node = SynodNode.builder(0, "0=127.0.0.1:20110", Path.of(args[0], "member"))
                     .option("segmentLength", "4m").listen("0.0.0.0").open().start();
-                SynodClient client = SynodClient.connect(node.clientConfig()))
+                SynodClient client = node.clientConfig().connect())
             {
                 assertTrue(node.awaitLeader(LONG));
                 assertEquals("127.0.0.1", node.clientConfig().responseHost());

@@ -144,7 +144,7 @@ class ListenerReportsTest
     {
         final int length = 4 << 20;
         try (Bus bus = new Bus(directory, null,
-            config -> NodeSetup.of(config).withRetention(new RetentionConfig(length, RetentionConfig.ALL, length))))
+            config -> config.with(Setups.retention(new RetentionConfig(length, RetentionConfig.ALL, length)))))
         {
             while (Statuses.of(bus.node.admin()).get(0).log.firstSequence() <= 1)
             {

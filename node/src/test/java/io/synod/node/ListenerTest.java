@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.UnaryOperator;
 
 import org.agrona.LangUtil;
 import org.junit.jupiter.api.AfterEach;
@@ -237,7 +238,7 @@ final class ListenerTest
         {
             throw new IllegalArgumentException("cannot read this command");
         };
-        try (Bus other = new Bus(directory.resolve("other"), failing, NodeSetup::of))
+        try (Bus other = new Bus(directory.resolve("other"), failing, UnaryOperator.identity()))
         {
             final Listener listener = other.node.listen(Start.beginning(), Bus.IGNORE);
             // The fault may stop the node before it acknowledges the command.
@@ -254,7 +255,7 @@ final class ListenerTest
     {
         final int length = 4 << 20;
         try (Bus other = new Bus(directory.resolve("other"), null,
-            config -> NodeSetup.of(config).withRetention(new RetentionConfig(length, RetentionConfig.ALL, length))))
+            config -> config.with(Setups.retention(new RetentionConfig(length, RetentionConfig.ALL, length)))))
         {
             while (Statuses.of(other.node.admin()).get(0).log.firstSequence() <= 1)
             {

@@ -24,7 +24,7 @@ final class Load implements AutoCloseable
 
     Load(final ClientConfig config)
     {
-        client = SynodClient.connect(config);
+        client = config.connect();
     }
 
     /** One more session; before the start. A rate of 0 is as much as the window lets. */

@@ -44,8 +44,8 @@ final class LogStatusTest
     {
         final RetentionConfig retention = new RetentionConfig(SEGMENT_LENGTH, RetentionConfig.ALL, SEGMENT_LENGTH);
         try (TestCluster cluster = new TestCluster(
-            directory, 1, null, config -> NodeSetup.of(config).withRetention(retention));
-            ClusterAdmin admin = ClusterAdmin.connect(ClientConfig.defaults(cluster.members())))
+            directory, 1, null, config -> config.with(Setups.retention(retention)));
+            ClusterAdmin admin = SynodClient.builder(cluster.members()).connectAdmin())
         {
             TestCluster.await("the disk is measured", () -> ask(admin).log.freeBytes() > 0);
             final LogStatus whole = ask(admin).log;

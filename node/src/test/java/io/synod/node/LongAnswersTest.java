@@ -91,7 +91,7 @@ final class LongAnswersTest
     {
         assertEquals(AnswerLimits.MAX_LENGTH, LONGEST);
         try (TestCluster cluster = new TestCluster(directory, 3, i -> new Wordy());
-            SynodClient client = SynodClient.connect(ClientConfig.defaults(cluster.members())))
+            SynodClient client = SynodClient.builder(cluster.members()).connect())
         {
             for (final OrderedLog log : List.of(cluster.node(0), client))
             {
@@ -113,7 +113,7 @@ final class LongAnswersTest
     void manyAtOnceAllArrive() throws Exception
     {
         try (TestCluster cluster = new TestCluster(directory, 1, i -> new Wordy());
-            SynodClient client = SynodClient.connect(ClientConfig.defaults(cluster.members())))
+            SynodClient client = SynodClient.builder(cluster.members()).connect())
         {
             final List<CompletableFuture<byte[]>> answers = new ArrayList<>();
             for (int i = 0; i < AT_ONCE; i++)

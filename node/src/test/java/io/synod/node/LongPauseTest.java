@@ -70,10 +70,10 @@ final class LongPauseTest
         assumeTrue(Boolean.getBoolean("synod.long"), "takes more than a minute: only with -Dsynod.long=true");
         final String members = TestCluster.membersOn(TestCluster.freePorts(1));
         final List<Long> read = new ArrayList<>();
-        try (SynodNode node = Nodes.start(NodeConfig.defaults(0, members, directory.resolve("member"))
-            .withSegmentLength(4 << 20)
-            .withDurability(Durability.WRITTEN));
-            SynodClient client = SynodClient.connect(ClientConfig.defaults(members)))
+        try (SynodNode node = Nodes.start(Setups.of(0, members, directory.resolve("member"))
+            .with(NodeOptions.SEGMENT_LENGTH, 4 << 20)
+            .with(NodeOptions.DURABILITY, Durability.WRITTEN));
+            SynodClient client = SynodClient.builder(members).connect())
         {
             final Appender appender = client.newAppender();
             final Appender own = node.newAppender();

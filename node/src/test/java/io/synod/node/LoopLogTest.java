@@ -66,9 +66,9 @@ final class LoopLogTest
     void launches() throws Exception
     {
         node = Nodes.start(
-            NodeConfig.defaults(0, TestCluster.membersOn(TestCluster.freePorts(1)), directory.resolve("member"))
-                .withSegmentLength(4 << 20)
-                .withDurability(Durability.WRITTEN));
+            Setups.of(0, TestCluster.membersOn(TestCluster.freePorts(1)), directory.resolve("member"))
+                .with(NodeOptions.SEGMENT_LENGTH, 4 << 20)
+                .with(NodeOptions.DURABILITY, Durability.WRITTEN));
         log = LoopLog.on(node, loop);
         assertTrue(node.awaitLeader(Duration.ofSeconds(30)));
         // Nobody wakes the loop while it connects, but each command does.
@@ -161,10 +161,10 @@ final class LoopLogTest
     @Test
     void whereNobodyWouldWakeTheLoopTheFuturesAreThoseOfTheNode() throws Exception
     {
-        final NodeConfig config = NodeConfig.defaults(
+        final NodeSetup config = Setups.of(
             0, TestCluster.membersOn(TestCluster.freePorts(1)), directory.resolve("another"));
-        try (SynodNode another = Nodes.start(config.withSegmentLength(4 << 20)
-            .withTransport(config.transport().withDriverMode(DriverMode.SHARED))))
+        try (SynodNode another = Nodes.start(config.with(NodeOptions.SEGMENT_LENGTH, 4 << 20)
+            .with(NodeOptions.DRIVER_MODE, DriverMode.SHARED)))
         {
             try (OrderedLog unwoken = LoopLog.on(another, loop))
             {

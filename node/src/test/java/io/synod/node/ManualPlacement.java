@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -69,16 +69,17 @@ final class ManualPlacement implements AutoCloseable
         }
     }
 
-    ManualPlacement(final Path directory, final int count, final Function<NodeConfig, NodeSetup> setups)
+    ManualPlacement(final Path directory, final int count, final UnaryOperator<NodeSetup> setups)
     {
         members = TestCluster.membersOn(TestCluster.freePorts(count));
         nodes = new NodeProcess[count];
         for (int id = 0; id < count; id++)
         {
             final NodeSetup setup = setups.apply(
-            TestCluster.steady(NodeConfig.defaults(id, members, directory.resolve("member" + id)))
-                .withSegmentLength(4 << 20).withDurability(Durability.WRITTEN)).with(NodeOptions.NAMED_LOGS, true);
-            nodes[id] = NodeProcess.start(setup.config().processConfig(setup), null);
+            TestCluster.steady(Setups.of(id, members, directory.resolve("member" + id)))
+                .with(NodeOptions.SEGMENT_LENGTH, 4 << 20).with(NodeOptions.DURABILITY, Durability.WRITTEN))
+                    .with(NodeOptions.NAMED_LOGS, true);
+            nodes[id] = NodeProcess.start(OptionViews.process(setup), null);
             nodes[id].replicaManager().start(log -> log.plan().options().machine().isEmpty() ? null : new Counter());
         }
     }

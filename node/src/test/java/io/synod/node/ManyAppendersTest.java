@@ -46,10 +46,10 @@ final class ManyAppendersTest
         threads.shutdownNow();
     }
 
-    private static NodeSetup withManySessions(final NodeConfig config)
+    private static NodeSetup withManySessions(final NodeSetup config)
     {
         final Limits limits = config.limits();
-        return NodeSetup.of(config.withMaxConnections(1).withLimits(new Limits(
+        return config.with(NodeOptions.MAX_CONNECTIONS, 1).with(Setups.limits(new Limits(
             limits.windowSlots(), limits.windowBytes(), limits.maxBatchLength(), limits.maxCommandLength(),
             2 * SESSIONS, 64, limits.fetchSlots(), limits.decidedMarkSlots())));
     }
@@ -84,7 +84,7 @@ final class ManyAppendersTest
         final int each = 500;
         final AtomicLong total = new AtomicLong();
         try (ProcessCluster cluster = ProcessCluster.start(directory, 3);
-            SynodClient client = SynodClient.connect(ClientConfig.defaults(cluster.members())))
+            SynodClient client = SynodClient.builder(cluster.members()).connect())
         {
             final List<Future<?>> running = new ArrayList<>();
             for (int i = 0; i < THREADS; i++)
@@ -109,7 +109,7 @@ final class ManyAppendersTest
         final CountDownLatch blocked = new CountDownLatch(1);
         final CountDownLatch released = new CountDownLatch(1);
         try (TestCluster cluster = new TestCluster(directory, 1, null, ManyAppendersTest::withManySessions);
-            SynodClient client = SynodClient.connect(ClientConfig.defaults(cluster.members())))
+            SynodClient client = SynodClient.builder(cluster.members()).connect())
         {
             final Appender silent = client.newAppender();
             final Appender blocking = client.newAppender();
@@ -150,7 +150,7 @@ final class ManyAppendersTest
     {
         final AtomicLong total = new AtomicLong();
         try (TestCluster cluster = new TestCluster(directory, 1, null, ManyAppendersTest::withManySessions);
-            SynodClient client = SynodClient.connect(ClientConfig.defaults(cluster.members())))
+            SynodClient client = SynodClient.builder(cluster.members()).connect())
         {
             final Appender lasting = client.newAppender();
             final Future<?> running = threads.submit(() -> appendOneByOne(lasting, 1_000, total));
@@ -176,7 +176,7 @@ final class ManyAppendersTest
     {
         final UnsafeBuffer command = new UnsafeBuffer(new byte[8]);
         try (TestCluster cluster = new TestCluster(directory, 1, null, ManyAppendersTest::withManySessions);
-            SynodClient client = SynodClient.connect(ClientConfig.defaults(cluster.members())))
+            SynodClient client = SynodClient.builder(cluster.members()).connect())
         {
             final List<Appender> appenders = new ArrayList<>();
             for (int i = 0; i < SESSIONS; i++)

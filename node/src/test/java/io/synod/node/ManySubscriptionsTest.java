@@ -77,8 +77,8 @@ final class ManySubscriptionsTest
         LossyEndpoints.install(
             port -> () -> port == cutPort || (isLossy && datagrams.incrementAndGet() % 101 == 0), () -> false);
         credentials = new Credentials(directory);
-        cluster = new TestCluster(directory, MEMBERS, null, config -> credentials.setup(config.withTransport(
-            config.transport().withDriverDirectory(driverOf(config.memberId()).toString())))
+        cluster = new TestCluster(directory, MEMBERS, null, config ->
+            credentials.setup(config.with(NodeOptions.DRIVER_DIRECTORY, driverOf(config.memberId()).toString()))
             .with(NodeOptions.NAMED_LOGS, true));
         Bus.get(cluster.node(0).logs().create(LOG, LogOptions.defaults()));
     }
@@ -99,7 +99,7 @@ final class ManySubscriptionsTest
     private SynodClient connect(final String name, final String rights, final String logs)
     {
         final SynodClient client =
-            SynodClient.connect(credentials.config(cluster, Credentials.party(name, rights, "").withLogs(logs)));
+            credentials.config(cluster, Credentials.party(name, rights, "").withLogs(logs)).connect();
         clients.add(client);
 
         return client;

@@ -176,7 +176,7 @@ final class MemberPagesTest
     void metricsTellWhatHasHappenedByTheRulesOfPrometheus() throws Exception
     {
         try (TestCluster cluster = new TestCluster(directory, 3, null,
-            config -> NodeSetup.of(config.withDurability(Durability.FLUSHED)).withHttp(ANY_PORT)))
+            config -> config.with(NodeOptions.DURABILITY, Durability.FLUSHED).with(NodeOptions.HTTP, ANY_PORT)))
         {
             assertTrue(cluster.node(0).awaitLeader(Duration.ofSeconds(30)));
             for (int i = 0; i < COMMANDS; i++)
@@ -210,7 +210,7 @@ final class MemberPagesTest
     {
         final String members = TestCluster.membersOn(TestCluster.freePorts(1));
         try (SynodNode node = SynodNode.builder(0, members, directory).start();
-            ClusterAdmin admin = ClusterAdmin.connect(node.clientConfig()))
+            ClusterAdmin admin = node.clientConfig().connectAdmin())
         {
             assertTrue(node.awaitLeader(Duration.ofSeconds(30)));
             for (int i = 0; i < COMMANDS; i++)
@@ -261,7 +261,7 @@ final class MemberPagesTest
             }
         };
         try (TestCluster cluster = new TestCluster(
-            directory, 1, i -> machine, config -> NodeSetup.of(config).withHttp(ANY_PORT)))
+            directory, 1, i -> machine, config -> config.with(NodeOptions.HTTP, ANY_PORT)))
         {
             final SynodNode node = cluster.node(0);
             CompletableFuture<?> append;
@@ -318,7 +318,7 @@ final class MemberPagesTest
         final CountDownLatch release = new CountDownLatch(1);
         final Deque<CountDownLatch> starts = new ArrayDeque<>(List.of(new CountDownLatch(0), release));
         try (TestCluster cluster = new TestCluster(directory, 1, i -> new Counter(starts.pop(), new ArrayList<>()),
-            config -> NodeSetup.of(config).withHttp(ANY_PORT)))
+            config -> config.with(NodeOptions.HTTP, ANY_PORT)))
         {
             for (int i = 0; i < 3; i++)
             {

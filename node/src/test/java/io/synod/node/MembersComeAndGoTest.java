@@ -72,12 +72,12 @@ class MembersComeAndGoTest
 
     private NodeSetup setup(final int id, final String members, final String life)
     {
-        return NodeSetup.of(TestCluster.steady(NodeConfig.defaults(id, members, directory.resolve(id + life))));
+        return TestCluster.steady(Setups.of(id, members, directory.resolve(id + life)));
     }
 
     private void start(final int id, final String members, final String life, final boolean isJoining)
     {
-        nodes.put(id, Nodes.start(setup(id, members, life).withJoining(isJoining)));
+        nodes.put(id, Nodes.start(setup(id, members, life).with(NodeOptions.JOIN, isJoining)));
     }
 
     private void startFirstThree() throws InterruptedException
@@ -103,8 +103,8 @@ class MembersComeAndGoTest
     {
         startFirstThree();
         final AtomicReference<Throwable> problem = new AtomicReference<>();
-        try (SynodClient client = SynodClient.connect(ClientConfig.defaults(members(0, 3)));
-            ClusterAdmin operator = ClusterAdmin.connect(ClientConfig.defaults(members(0, 3))))
+        try (SynodClient client = SynodClient.builder(members(0, 3)).connect();
+            ClusterAdmin operator = SynodClient.builder(members(0, 3)).connectAdmin())
         {
             final AppendingThread appending = new AppendingThread(client, problem);
             appending.start();
@@ -130,7 +130,7 @@ class MembersComeAndGoTest
     {
         startFirstThree();
         nodes.remove(2).close();
-        try (ClusterAdmin operator = ClusterAdmin.connect(ClientConfig.defaults(members(0, 2))))
+        try (ClusterAdmin operator = SynodClient.builder(members(0, 2)).connectAdmin())
         {
             assertEquals(DONE, operator.change(MemberChange.REMOVE, 2, TIMEOUT));
             // From the next change on nobody takes its messages any more.
@@ -145,7 +145,7 @@ class MembersComeAndGoTest
     /** Those that answer a client that was told of some members. Two run, and a stall may delay their answers. */
     private static String answering(final String told) throws InterruptedException
     {
-        try (ClusterAdmin admin = ClusterAdmin.connect(ClientConfig.defaults(told)))
+        try (ClusterAdmin admin = SynodClient.builder(told).connectAdmin())
         {
             final long startNs = System.nanoTime();
             List<ClusterAdmin.Answer> answers = List.of();
@@ -200,8 +200,8 @@ class MembersComeAndGoTest
     {
         startFirstThree();
         nodes.remove(1).close();
-        nodes.put(1, Nodes.start(setup(1, members(0, 3), "new").withAutoReplace(true)));
-        try (ClusterAdmin operator = ClusterAdmin.connect(ClientConfig.defaults(members(0, 3))))
+        nodes.put(1, Nodes.start(setup(1, members(0, 3), "new").with(NodeOptions.AUTO_REPLACE, true)));
+        try (ClusterAdmin operator = SynodClient.builder(members(0, 3)).connectAdmin())
         {
             final long startNs = System.nanoTime();
             MemberStatus leader = leaderOf(operator);
@@ -241,7 +241,7 @@ class MembersComeAndGoTest
         final String moved = members(0, 2) + ",2=127.0.0.1:" + ports[5];
         start(2, moved, "", false);
         assertTrue(nodes.get(2).awaitLeader(Duration.ofSeconds(30)));
-        try (ClusterAdmin operator = ClusterAdmin.connect(ClientConfig.defaults(members(0, 3))))
+        try (ClusterAdmin operator = SynodClient.builder(members(0, 3)).connectAdmin())
         {
             final long startNs = System.nanoTime();
             MemberStatus leader = leaderOf(operator);

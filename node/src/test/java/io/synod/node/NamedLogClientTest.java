@@ -63,8 +63,8 @@ final class NamedLogClientTest
     @BeforeAll
     static void start()
     {
-        nodes = new ManualPlacement(directory, 3, config -> NodeSetup.of(
-            config.withLimits(new Limits(2, 128 << 10, 64 << 10, 32 << 10, 64, 64, 256, 1024))));
+        nodes = new ManualPlacement(directory, 3, config ->
+            config.with(Setups.limits(new Limits(2, 128 << 10, 64 << 10, 32 << 10, 64, 64, 256, 1024))));
     }
 
     @AfterAll

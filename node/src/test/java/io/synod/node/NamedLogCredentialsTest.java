@@ -75,7 +75,7 @@ final class NamedLogCredentialsTest
     private static SynodClient client(final String members, final String rights, final String logs)
     {
         final Party party = Credentials.party("app", rights, "");
-        return SynodClient.connect(credentials.config(members, logs.isEmpty() ? party : party.withLogs(logs)));
+        return credentials.config(members, logs.isEmpty() ? party : party.withLogs(logs)).connect();
     }
 
     private static NamedLog open(final SynodClient client, final LogRoute route)
@@ -167,7 +167,7 @@ final class NamedLogCredentialsTest
     void commandsThatWaitForCapacityDoNotBlockTheStream() throws Exception
     {
         final Party slow = Credentials.party("slow", "append", "").withLogs(Party.ALL_LOGS);
-        try (SynodClient client = SynodClient.connect(credentials.config(nodes.members, slow)))
+        try (SynodClient client = credentials.config(nodes.members, slow).connect())
         {
             final NamedLog held = open(client, nodes.create(4, 1));
             final List<CompletableFuture<Long>> waiting =

@@ -20,7 +20,6 @@ import io.synod.LogTruncatedException;
 import io.synod.OrderedLog;
 import io.synod.Start;
 import io.synod.Subscription;
-import io.synod.client.ClientTimes;
 import io.synod.retention.RetentionConfig;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -94,10 +93,7 @@ final class NamedSubscriptionTest
     /** A client whose subscriptions wait ten seconds for their last save when they close. */
     static SynodClient patientClient(final TestCluster cluster)
     {
-        final ClientTimes usual = ClientTimes.defaults();
-        return SynodClient.connect(ClientConfig.defaults(cluster.members()).withTimes(new ClientTimes(
-            usual.connectIntervalNs(), usual.keepAliveIntervalNs(), usual.memberTimeoutNs(),
-            TimeUnit.SECONDS.toNanos(5))));
+        return SynodClient.builder(cluster.members()).option("times.retryInterval", "5s").connect();
     }
 
     @Test
@@ -214,7 +210,7 @@ final class NamedSubscriptionTest
         final RetentionConfig retention =
             new RetentionConfig(0, RetentionConfig.ALL, SEGMENT_LENGTH, 12L * SEGMENT_LENGTH);
         try (TestCluster cluster = new TestCluster(directory, 3, null,
-            config -> NodeSetup.of(config.withSegmentLength(SEGMENT_LENGTH)).withRetention(retention)))
+            config -> config.with(NodeOptions.SEGMENT_LENGTH, SEGMENT_LENGTH).with(Setups.retention(retention))))
         {
             final SynodNode node = cluster.node(0);
             append(node, 20, 1000);
@@ -265,7 +261,7 @@ final class NamedSubscriptionTest
         final RetentionConfig none = new RetentionConfig(0, RetentionConfig.ALL, SEGMENT_LENGTH, 0);
         try (TestCluster cluster = new TestCluster(directory, 3, null,
             config -> config.memberId() == 2 ?
-                NodeSetup.of(config.withSegmentLength(SEGMENT_LENGTH)).withRetention(none) : NodeSetup.of(config)))
+                config.with(NodeOptions.SEGMENT_LENGTH, SEGMENT_LENGTH).with(Setups.retention(none)) : config))
         {
             append(cluster.node(0), 20, 1000);
             assertEquals(range(1, 10), readThrough(cluster.node(0), 10));
@@ -299,7 +295,7 @@ final class NamedSubscriptionTest
     void toolsListAndRemoveNames() throws Exception
     {
         try (TestCluster cluster = new TestCluster(directory, 3, null);
-            ClusterAdmin admin = ClusterAdmin.connect(ClientConfig.defaults(cluster.members())))
+            ClusterAdmin admin = SynodClient.builder(cluster.members()).connectAdmin())
         {
             assertEquals(List.of(), admin.subscriptions(Duration.ofNanos(TestCluster.DEADLINE_NS)).orElseThrow());
             append(cluster.node(0), 100, 8);

@@ -116,7 +116,7 @@ final class NatTest
             .durability(Durability.WRITTEN).option("segmentLength", "4m").option("transport.driverMode", mode.name())
             .option("keys", hasKeys ? ofMember.toString() : "").option("open", Boolean.toString(!hasKeys));
         node = builder.stateMachine(new Echo()).start();
-        final ClientConfig config = ClientConfig.defaults(members);
+        final ClientConfig config = SynodClient.builder(members).config();
         return config.withTransport(
             config.transport().withDriverMode(mode).withKeys(hasKeys ? ofClient.toString() : ""));
     }
@@ -134,7 +134,7 @@ final class NatTest
         throws Exception
     {
         final long[] read = { 0 };
-        try (SynodClient client = SynodClient.connect(start(hasKeys, mode, "127.0.0.1"));
+        try (SynodClient client = start(hasKeys, mode, "127.0.0.1").connect();
             Subscription log =
                 client.subscribe(Start.beginning(), (sequence, timeNs, session, buffer, offset, length) ->
                     assertEquals(++read[0], sequence)))
@@ -163,8 +163,8 @@ final class NatTest
     void getsStatusAndABackupAndSurvivesTheMembersRestart() throws Exception
     {
         final ClientConfig config = start(true, DriverMode.INVOKER, "127.0.0.1");
-        try (SynodClient client = SynodClient.connect(config);
-            ClusterAdmin admin = ClusterAdmin.connect(config))
+        try (SynodClient client = config.connect();
+            ClusterAdmin admin = config.connectAdmin())
         {
             assertEquals(1, append(client));
             node.close();
@@ -187,7 +187,7 @@ final class NatTest
         final ClientConfig config = start(true, DriverMode.INVOKER, "127.0.0.1");
         nat.limitLength(1280 - 48);
         final long[] read = { 0 };
-        try (SynodClient client = SynodClient.connect(config))
+        try (SynodClient client = config.connect())
         {
             assertEquals(1, append(client));
         }
@@ -203,7 +203,7 @@ final class NatTest
         }
         node.close();
         node = builder.stateMachine(new Echo()).start();
-        try (SynodClient client = SynodClient.connect(config))
+        try (SynodClient client = config.connect())
         {
             final byte[] query = new byte[4000];
             assertArrayEquals(
@@ -228,7 +228,7 @@ final class NatTest
         {
             final NatTest test = new NatTest();
             test.directory = Path.of(args[0]);
-            try (SynodClient client = SynodClient.connect(test.start(false, DriverMode.INVOKER, "0.0.0.0")))
+            try (SynodClient client = test.start(false, DriverMode.INVOKER, "0.0.0.0").connect())
             {
                 assertEquals(1, append(client));
             }

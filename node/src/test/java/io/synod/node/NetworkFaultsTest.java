@@ -85,7 +85,7 @@ final class NetworkFaultsTest
 
     private static ClientConfig clientConfig(final String host, final String members)
     {
-        return ClientConfig.defaults(members).withResponseHost(host);
+        return SynodClient.builder(members).responseHost(host).config();
     }
 
     private static Load newLoad(final String host, final String members)

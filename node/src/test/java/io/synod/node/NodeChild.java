@@ -33,14 +33,14 @@ final class NodeChild
      */
     public static void main(final String[] args) throws IOException, InterruptedException
     {
-        final NodeConfig config = NodeConfig.defaults(Integer.parseInt(args[0]), args[1], Path.of(args[2]))
-            .withDurability(Durability.valueOf(args[3]))
-            .withSegmentLength(Integer.parseInt(args[4]))
-            .withTiming(Timing.ofHeartbeat(Long.parseLong(args[5]) * NANOS_PER_MILLI));
+        final NodeSetup config = Setups.of(Integer.parseInt(args[0]), args[1], Path.of(args[2]))
+            .with(NodeOptions.DURABILITY, Durability.valueOf(args[3]))
+            .with(NodeOptions.SEGMENT_LENGTH, Integer.parseInt(args[4]))
+            .with(Setups.timing(Timing.ofHeartbeat(Long.parseLong(args[5]) * NANOS_PER_MILLI)));
         final List<String> more = List.of(args).subList(6, args.length);
         final Bank bank = more.contains(BANK) ? new Bank() : null;
         // Some tests run it in their own network namespaces.
-        final NodeSetup setup = NodeSetup.of(config).with(NodeOptions.OPEN, true).withJoining(more.contains(JOIN));
+        final NodeSetup setup = config.with(NodeOptions.OPEN, true).with(NodeOptions.JOIN, more.contains(JOIN));
         try (SynodNode node = Nodes.start(setup, bank))
         {
             node.onFault(() ->

@@ -115,18 +115,18 @@ final class NodeLogTest
         LOGGER.setUseParentHandlers(true);
     }
 
-    private static NodeConfig config(final int memberId, final String members, final Path directory)
+    private static NodeSetup config(final int memberId, final String members, final Path directory)
     {
-        return NodeConfig.defaults(memberId, members, directory.resolve("member" + memberId))
-            .withSegmentLength(4 << 20)
-            .withDurability(Durability.WRITTEN);
+        return Setups.of(memberId, members, directory.resolve("member" + memberId))
+            .with(NodeOptions.SEGMENT_LENGTH, 4 << 20)
+            .with(NodeOptions.DURABILITY, Durability.WRITTEN);
     }
 
     @Test
     void tellsWhyTheCommandsOfAClientWait() throws InterruptedException
     {
         final String members = TestCluster.membersOn(TestCluster.freePorts(1));
-        try (SynodClient client = SynodClient.connect(ClientConfig.defaults(members)))
+        try (SynodClient client = SynodClient.builder(members).connect())
         {
             final CompletableFuture<Long> waiting = client.append(new byte[1]);
             TestCluster.await("the warning", () -> lines.all.stream().anyMatch(line ->
@@ -169,11 +169,11 @@ final class NodeLogTest
         KeyFile.write(ofCluster, keys);
         KeyFile.write(ofAdmin, keys.forClient(Party.client("ann", Party.Right.parse("administer"))));
         final String members = TestCluster.membersOn(TestCluster.freePorts(1));
-        final ClientConfig client = ClientConfig.defaults(members);
+        final ClientConfig client = SynodClient.builder(members).config();
         try (SynodNode node = SynodNode.builder(0, members, directory.resolve("member0"))
             .option("keys", ofCluster.toString()).option("segmentLength", "4m").start();
             ClusterAdmin admin =
-                ClusterAdmin.connect(client.withTransport(client.transport().withKeys(ofAdmin.toString()))))
+                client.withTransport(client.transport().withKeys(ofAdmin.toString())).connectAdmin())
         {
             assertTrue(node.awaitLeader(Duration.ofSeconds(30)));
 
@@ -188,10 +188,10 @@ final class NodeLogTest
     void tellsOnceOfClientsThatAreRefused()
     {
         final String members = TestCluster.membersOn(TestCluster.freePorts(1));
-        try (SynodNode node = Nodes.start(config(0, members, directory).withMaxConnections(1));
-            SynodClient client = SynodClient.connect(ClientConfig.defaults(members));
-            SynodClient second = SynodClient.connect(ClientConfig.defaults(members));
-            SynodClient stranger = SynodClient.connect(ClientConfig.defaults(members).withClusterName("other")))
+        try (SynodNode node = Nodes.start(config(0, members, directory).with(NodeOptions.MAX_CONNECTIONS, 1));
+            SynodClient client = SynodClient.builder(members).connect();
+            SynodClient second = SynodClient.builder(members).connect();
+            SynodClient stranger = SynodClient.builder(members).clusterName("other").connect())
         {
             // One after the other, because an appender connects even if it is not polled.
             final Appender served = client.newAppender();
@@ -218,8 +218,8 @@ final class NodeLogTest
         final String members = TestCluster.membersOn(TestCluster.freePorts(1));
         final Path file = directory.resolve("cluster.keys");
         KeyFile.write(file, Keys.create());
-        final NodeConfig open = config(0, members, directory);
-        try (SynodNode node = Nodes.start(open.withTransport(open.transport().withKeys(file.toString()))))
+        final NodeSetup open = config(0, members, directory);
+        try (SynodNode node = Nodes.start(open.with(NodeOptions.KEYS, file.toString())))
         {
             final MemberAddress address = MemberAddresses.parse(members).address(0);
             // Clients with the right keys send such probes to a member that is slow.
@@ -266,7 +266,7 @@ final class NodeLogTest
     void aRemovalIsNoError() throws Exception
     {
         try (TestCluster cluster = new TestCluster(directory, 2, null);
-            ClusterAdmin admin = ClusterAdmin.connect(ClientConfig.defaults(cluster.members())))
+            ClusterAdmin admin = SynodClient.builder(cluster.members()).connectAdmin())
         {
             final int removed = 1 - cluster.leader();
             admin.change(new MemberOrder(MemberChange.REMOVE, removed), Duration.ofNanos(TestCluster.DEADLINE_NS));
@@ -296,7 +296,7 @@ final class NodeLogTest
                     return appender.obstacle() == Appender.JOURNAL_FULL;
                 });
                 lines.await("WARNING member 0: rejects commands: its disk is full");
-                try (ClusterAdmin admin = ClusterAdmin.connect(ClientConfig.defaults(members)))
+                try (ClusterAdmin admin = SynodClient.builder(members).connectAdmin())
                 {
                     assertTrue(alarmsOf(admin).contains(AlarmKind.DISK_FULL));
                     TestCluster.await("says why it is full", () -> alarmsOf(admin).contains(AlarmKind.LOW_ROOM));
@@ -327,7 +327,7 @@ final class NodeLogTest
     {
         final String members = TestCluster.membersOn(TestCluster.freePorts(1));
         try (SynodNode node = Nodes.start(config(0, members, directory));
-            ClusterAdmin admin = ClusterAdmin.connect(ClientConfig.defaults(members)))
+            ClusterAdmin admin = SynodClient.builder(members).connectAdmin())
         {
             assertTrue(node.awaitLeader(Duration.ofSeconds(30)));
             assertEquals(List.of(), alarmsOf(admin));

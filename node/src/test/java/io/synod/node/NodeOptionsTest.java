@@ -16,11 +16,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.client.ClientTimes;
+import io.synod.desk.DeskConfig;
 import io.synod.journal.Durability;
 import io.synod.options.OptionValues;
 import io.synod.protocol.ConfigException;
+import io.synod.replica.ReplicaConfig;
 import io.synod.role.Limits;
 import io.synod.role.Timing;
+import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.aeron.TransportConfig;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -78,6 +81,23 @@ final class NodeOptionsTest
         Map.entry("times.memberTimeout", "1001ms"),
         Map.entry("times.retryInterval", "501ms")));
 
+    /** What the lower modules get of the options. */
+    private record Views(
+        int memberId, MemberAddresses members, Path dataDirectory, String clusterName, Timing timing, Limits limits,
+        int priority, Durability durability, int segmentLength, TransportConfig transport, long sessionTimeoutNs,
+        int maxConnections, IdleMode idleMode)
+    {
+        static Views of(final NodeSetup setup)
+        {
+            final ReplicaConfig replica = OptionViews.replica(setup);
+            final DeskConfig desk = OptionViews.desk(setup);
+            return new Views(setup.memberId(), setup.members(), setup.dataDirectory(), setup.clusterName(),
+                replica.timing(), replica.limits(), replica.priority(), setup.journalConfig().durability(),
+                setup.journalConfig().segmentLength(), setup.transport(), desk.sessionTimeoutNs(),
+                desk.maxConnections(), setup.get(NodeOptions.IDLE_MODE));
+        }
+    }
+
     @TempDir
     private Path directory;
 
@@ -90,21 +110,21 @@ final class NodeOptionsTest
         final NodeSetup changed = SynodNode.builder(base).priority(2).setup();
 
         assertSame(base, SynodNode.builder(base).setup());
-        assertEquals(base.config().withPriority(2).toString(), changed.config().toString());
-        assertTrue(changed.isJoining());
+        assertEquals(Views.of(base.with(NodeOptions.PRIORITY, 2)).toString(), Views.of(changed).toString());
+        assertTrue(changed.get(NodeOptions.JOIN));
     }
 
     @Test
     void everyComponentOfANodeHasAProperty() throws ReflectiveOperationException
     {
         final List<String> names = new ArrayList<>();
-        collect(NodeConfig.class, "", names);
+        collect(Views.class, "", names);
         for (final String name : names)
         {
             final Properties properties = required();
-            final Object before = component(NodeConfig.load(properties), name);
+            final Object before = component(Views.of(NodeSetup.load(properties)), name);
             properties.setProperty(propertyOf(name), valueOf(propertyOf(name)));
-            assertNotEquals(before.toString(), component(NodeConfig.load(properties), name).toString(), name);
+            assertNotEquals(before.toString(), component(Views.of(NodeSetup.load(properties)), name).toString(), name);
         }
         assertTrue(names.size() >= 33, names.toString());
     }
@@ -121,21 +141,6 @@ final class NodeOptionsTest
             final Object before = component(ClientConfig.load(properties), name);
             properties.setProperty(propertyOf(name), valueOf(propertyOf(name)));
             assertNotEquals(before.toString(), component(ClientConfig.load(properties), name).toString(), name);
-        }
-    }
-
-    /** Reloading compares configurations that applications have built, so each accessor must match its option. */
-    @Test
-    void aConfigurationHasTheValuesThatItWasLoadedFrom()
-    {
-        for (final String omitted : List.of("keys", "secret"))
-        {
-            final Properties properties = new Properties();
-            NodeOptions.ofConfig().forEach(option -> properties.setProperty(option.name(), valueOf(option.name())));
-            properties.remove(omitted);
-
-            assertEquals(List.of(), NodeSetup.load(properties).values()
-                .changesTo(NodeSetup.of(NodeConfig.load(properties)).values(), NodeOptions.ofMember()));
         }
     }
 
@@ -221,7 +226,7 @@ final class NodeOptionsTest
         Files.writeString(file, "memberId = 2\nmembers = " + MEMBERS + "\ndataDirectory = d\n" +
             "timing.heartbeatInterval = 10ms\ndurability = Written\nsegmentLength = 8_388_608\n");
 
-        final NodeConfig config = NodeConfig.load(file);
+        final Views config = Views.of(NodeSetup.load(file));
 
         assertEquals(2, config.memberId());
         assertEquals(10_000_000, config.timing().heartbeatIntervalNs());
@@ -233,8 +238,8 @@ final class NodeOptionsTest
     @Test
     void whatIsNotSaidIsTheDefault()
     {
-        final NodeConfig config = NodeConfig.load(required());
-        final NodeConfig defaults = NodeConfig.defaults(0, MEMBERS, Path.of("data"));
+        final Views config = Views.of(NodeSetup.load(required()));
+        final Views defaults = Views.of(Setups.of(0, MEMBERS, Path.of("data")));
 
         assertEquals(defaults.timing(), config.timing());
         assertEquals(defaults.limits(), config.limits());
@@ -266,9 +271,9 @@ final class NodeOptionsTest
             "into limits.maxBatchLength=1052672: make that at least 2097");
         assertRefusal("limits.windowBytes", "1m", "limits.windowBytes=1048576 must be at least limits.maxBatchLength=" +
             "1052672: raise the one or lower the other");
-        assertTrue(assertThrows(ConfigException.class, () -> NodeConfig.load(new Properties())).getMessage()
+        assertTrue(assertThrows(ConfigException.class, () -> NodeSetup.load(new Properties())).getMessage()
             .startsWith("members is missing: give it, as in members=0=127.0.0.1:20110,"));
-        assertTrue(assertThrows(ConfigException.class, () -> NodeConfig.load(directory.resolve("none"))).getMessage()
+        assertTrue(assertThrows(ConfigException.class, () -> NodeSetup.load(directory.resolve("none"))).getMessage()
             .startsWith("there is no options file "));
     }
 
@@ -277,7 +282,7 @@ final class NodeOptionsTest
         final Properties properties = required();
         properties.setProperty(name, value);
         final String message =
-            assertThrows(ConfigException.class, () -> NodeConfig.load(properties)).getMessage();
+            assertThrows(ConfigException.class, () -> NodeSetup.load(properties)).getMessage();
         assertTrue(message.contains(part), message);
     }
 
@@ -313,11 +318,12 @@ final class NodeOptionsTest
             .keys(Path.of("cluster.keys")).option("limits.maxSessions", "77")
             .readLease(Duration.ofMillis(300)).retainBytes(1 << 30).retainAge(Duration.ofDays(2))
             .join().autoReplace().startByMajority().setup();
-        assertEquals(NodeConfig.load(file).toString(), built.config().toString());
-        assertEquals(Duration.ofMillis(300), built.readLease());
+        assertEquals(Views.of(NodeSetup.load(file)).toString(), Views.of(built).toString());
+        assertEquals(Duration.ofMillis(300).toNanos(), built.get(NodeOptions.READ_LEASE));
         assertEquals(1 << 30, built.retention().bytes());
         assertEquals(Duration.ofDays(2).toNanos(), built.retention().ageNs());
-        assertTrue(built.isJoining() && built.isAutoReplace() && built.isStartedByMajority());
+        assertTrue(built.get(NodeOptions.JOIN) && built.get(NodeOptions.AUTO_REPLACE) &&
+            built.get(NodeOptions.START_BY_MAJORITY));
         final NodeBuilder wrong = SynodNode.builder(0, MEMBERS, Path.of("data")).option("prority", "3");
         final String message = assertThrows(ConfigException.class, wrong::setup).getMessage();
         assertTrue(message.startsWith("unknown option prority: did you mean priority?"), message);

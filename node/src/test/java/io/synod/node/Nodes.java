@@ -10,19 +10,9 @@ final class Nodes
     {
     }
 
-    static SynodNode start(final NodeConfig config)
-    {
-        return start(NodeSetup.of(config));
-    }
-
     static SynodNode start(final NodeSetup setup)
     {
         return SynodNode.builder(setup).start();
-    }
-
-    static SynodNode start(final NodeConfig config, final ReplicatedStateMachine machine)
-    {
-        return start(NodeSetup.of(config), machine);
     }
 
     /** {@code machine} may be null. */

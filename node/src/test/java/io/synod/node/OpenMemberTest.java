@@ -84,7 +84,7 @@ final class OpenMemberTest
 
         private static boolean hasOpenAlarm(final NodeBuilder member) throws InterruptedException
         {
-            try (SynodNode node = member.start(); ClusterAdmin admin = ClusterAdmin.connect(node.clientConfig()))
+            try (SynodNode node = member.start(); ClusterAdmin admin = node.clientConfig().connectAdmin())
             {
                 assertTrue(node.awaitLeader(LONG));
                 return admin.status(LONG).get(0).status().alarms.stream().map(Alarm::kind)

@@ -149,7 +149,7 @@ final class OptionsTest
         properties.setProperty("memberId", " 0\u200B");
         properties.setProperty("members", "\u00A0" + MEMBERS);
         properties.setProperty("dataDirectory", "\u2003my data\t\u00A0");
-        assertEquals(Path.of("my data"), NodeConfig.load(properties).dataDirectory());
+        assertEquals(Path.of("my data"), NodeSetup.load(properties).dataDirectory());
     }
 
     @Test
@@ -196,7 +196,7 @@ final class OptionsTest
         properties.setProperty("members", MEMBERS);
         properties.setProperty("dataDirectory", "data");
         properties.setProperty(name, value);
-        final String message = assertThrows(ConfigException.class, () -> NodeConfig.load(properties)).getMessage();
+        final String message = assertThrows(ConfigException.class, () -> NodeSetup.load(properties)).getMessage();
         assertTrue(message.contains(part), message);
     }
 }

@@ -32,7 +32,7 @@ final class Orders
      */
     static long check(final ProcessCluster cluster, final Load load)
     {
-        return check(cluster, load, ClientConfig::defaults);
+        return check(cluster, load, members -> SynodClient.builder(members).config());
     }
 
     /** The same, for clients that are somewhere else. */
@@ -59,7 +59,7 @@ final class Orders
     private static long[] read(final int memberId, final long length, final ClientConfig config)
     {
         final long[] codes = new long[(int)length];
-        try (SynodClient client = SynodClient.connect(config);
+        try (SynodClient client = config.connect();
             Subscription subscription =
                 client.subscribe(Start.beginning(), (sequence, timeNs, sessionId, buffer, offset, bytes) ->
                     codes[(int)sequence - 1] = buffer.getLong(offset)))

@@ -62,10 +62,11 @@ final class OwnershipTest
         return start(count, config -> config);
     }
 
-    private TestCluster start(final int count, final UnaryOperator<NodeConfig> timing) throws Exception
+    private TestCluster start(final int count, final UnaryOperator<NodeSetup> timing) throws Exception
     {
         final TestCluster cluster = new TestCluster(directory, count, id -> machines[id] = new GuardedMachine(),
-            config -> credentials.setup(timing.apply(config).withSessionTimeout(Duration.ofMinutes(10))));
+            config -> credentials.setup(timing.apply(config)
+                .with(NodeOptions.SESSION_TIMEOUT, Duration.ofMinutes(10).toNanos())));
         for (int i = 0; i < 20; i++)
         {
             cluster.node(0).append(new byte[1]).get();
@@ -93,7 +94,7 @@ final class OwnershipTest
 
     private long readOneAs(final TestCluster cluster, final String name) throws InterruptedException
     {
-        try (SynodClient client = SynodClient.connect(as(cluster, name, "read")))
+        try (SynodClient client = as(cluster, name, "read").connect())
         {
             return readOne(client, 1);
         }
@@ -101,7 +102,7 @@ final class OwnershipTest
 
     private void assertCannotMove(final TestCluster cluster, final String name)
     {
-        try (SynodClient client = SynodClient.connect(as(cluster, name, "read")))
+        try (SynodClient client = as(cluster, name, "read").connect())
         {
             final String why = assertThrows(IllegalStateException.class, () -> readOne(client, 15)).getMessage();
             assertTrue(why.startsWith("named subscription 'billing' belongs to another client"), why);
@@ -148,8 +149,8 @@ final class OwnershipTest
     void anAdministratorAssignsANameAndOnlyItsOwnerRemovesIt() throws Exception
     {
         try (TestCluster cluster = start(1);
-            ClusterAdmin operator = ClusterAdmin.connect(as(cluster, "operator", "administer"));
-            ClusterAdmin accounts = ClusterAdmin.connect(as(cluster, "accounts", "read")))
+            ClusterAdmin operator = as(cluster, "operator", "administer").connectAdmin();
+            ClusterAdmin accounts = as(cluster, "accounts", "read").connectAdmin())
         {
             assertEquals(1, readOne(cluster.node(0), 1));
             assertCannotMove(cluster, "accounts");
@@ -172,7 +173,7 @@ final class OwnershipTest
         Files.delete(credentials.clusterFile);
         KeyFile.write(credentials.clusterFile, SecretText.parse(secret));
         try (TestCluster cluster = new TestCluster(directory, 1, id -> new GuardedMachine(),
-            config -> NodeSetup.of(config.withTransport(config.transport().withSecret(secret)))))
+            config -> config.with(NodeOptions.SECRET, secret)))
         {
             for (int i = 0; i < 20; i++)
             {
@@ -190,8 +191,8 @@ final class OwnershipTest
         Files.writeString(credentials.clusterFile, "open\n", StandardOpenOption.APPEND);
         try (TestCluster cluster = start(1))
         {
-            final ClientConfig config = ClientConfig.defaults(cluster.members());
-            try (SynodClient withoutKeys = SynodClient.connect(config.withTransport(config.transport().withKeys(""))))
+            final ClientConfig config = SynodClient.builder(cluster.members()).config();
+            try (SynodClient withoutKeys = config.withTransport(config.transport().withKeys("")).connect())
             {
                 assertEquals(1, readOne(withoutKeys, 1));
             }
@@ -229,7 +230,7 @@ final class OwnershipTest
         try (TestCluster cluster = startSteady(3))
         {
             final long[] session = new long[1];
-            try (SynodClient owner = SynodClient.connect(as(cluster, "billing", "append,read"));
+            try (SynodClient owner = as(cluster, "billing", "append,read").connect();
                 Subscription log = owner.subscribe(Start.sequence(owner.append(new byte[1]).get()),
                     (sequence, timeNs, sessionId, buffer, offset, length) -> session[0] = sessionId))
             {

@@ -57,7 +57,7 @@ final class PageTest
 
     private TestCluster startCluster()
     {
-        return new TestCluster(directory, 3, null, config -> NodeSetup.of(config).withHttp("127.0.0.1:0"));
+        return new TestCluster(directory, 3, null, config -> config.with(NodeOptions.HTTP, "127.0.0.1:0"));
     }
 
     private void openPageOf(final SynodNode node)

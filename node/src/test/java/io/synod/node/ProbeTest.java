@@ -17,7 +17,6 @@ import io.synod.protocol.MemberSet;
 import io.synod.transport.aeron.MemberAddress;
 import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.aeron.Probe;
-import io.synod.transport.aeron.TransportConfig;
 import io.synod.transport.client.AlarmKind;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -41,9 +40,9 @@ final class ProbeTest
         final MemberAddress second = MemberAddresses.parse(members).address(1);
         assertEquals(Probe.Reach.REFUSED, Probe.ask(first, Probe.NOBODY, TIMEOUT_MS).reach());
 
-        final NodeConfig config = NodeConfig.defaults(0, members, directory.resolve("0"))
-            .withSegmentLength(4 << 20).withClusterName("other")
-            .withTransport(TransportConfig.defaults().withKeys(""));
+        final NodeSetup config = Setups.of(0, members, directory.resolve("0"))
+            .with(NodeOptions.SEGMENT_LENGTH, 4 << 20).with(NodeOptions.CLUSTER_NAME, "other")
+            .with(NodeOptions.KEYS, "");
         try (SynodNode node = Nodes.start(config))
         {
             final Probe.Reply reply = Probe.ask(first, Probe.NOBODY, TIMEOUT_MS).reply();

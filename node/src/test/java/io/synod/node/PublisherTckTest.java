@@ -159,7 +159,7 @@ final class PublisherTckTest
         @Override
         public Flow.Publisher<Message<String>> createFailedFlowPublisher()
         {
-            final SynodClient closed = SynodClient.connect(ClientConfig.defaults(bus.cluster.members()));
+            final SynodClient closed = SynodClient.builder(bus.cluster.members()).connect();
             closed.close();
             return closed.publisher(Start.beginning(), Codec.utf8());
         }

@@ -2,7 +2,6 @@
 package io.synod.node;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -79,7 +78,7 @@ final class QueryTest
     void leaderWithALeaseMissesNothing() throws Exception
     {
         try (TestCluster cluster = new TestCluster(directory, 3, i -> new Bank(), config ->
-            NodeSetup.of(config).withReadLease(Duration.ofNanos(config.timing().leaderTimeoutNs()))))
+            config.with(NodeOptions.READ_LEASE, config.get(NodeOptions.LEADER_TIMEOUT))))
         {
             int gone = -1;
             for (int i = 1; i <= TRANSFERS; i++)

@@ -75,14 +75,15 @@ final class RarePollingTest
     {
         final List<SynodClient> clients = new ArrayList<>();
         try (TestCluster cluster = new TestCluster(
-            directory, 1, id -> new Echo(), config -> NodeSetup.of(config.withSessionTimeout(SESSION_TIMEOUT))))
+            directory, 1, id -> new Echo(), config ->
+                config.with(NodeOptions.SESSION_TIMEOUT, SESSION_TIMEOUT.toNanos())))
         {
             final SynodNode node = cluster.node(0);
             try (Appender appender = node.newAppender())
             {
                 TestCluster.append(appender, 1, COUNT, TestCluster.NOBODY);
             }
-            clients.add(SynodClient.connect(ClientConfig.defaults(cluster.members())));
+            clients.add(SynodClient.builder(cluster.members()).connect());
             final Map<String, BooleanSupplier> polls = new TreeMap<>();
             for (final OrderedLog log : List.of(node, clients.get(0)))
             {

@@ -101,7 +101,7 @@ final class ReadinessTest
         {
             awaitReady(id);
         }
-        try (ClusterAdmin admin = ClusterAdmin.connect(nodes[0].clientConfig()))
+        try (ClusterAdmin admin = nodes[0].clientConfig().connectAdmin())
         {
             admin.change(MemberChange.TRANSFER, 0, LONG);
         }

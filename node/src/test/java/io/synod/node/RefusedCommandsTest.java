@@ -118,7 +118,7 @@ final class RefusedCommandsTest
     {
         final Credentials credentials = new Credentials(directory);
         cluster = new TestCluster(directory, 1, id -> new Picky(), credentials::setup);
-        client = SynodClient.connect(credentials.config(cluster, Credentials.party("app", "append,read", "")));
+        client = credentials.config(cluster, Credentials.party("app", "append,read", "")).connect();
     }
 
     @AfterAll

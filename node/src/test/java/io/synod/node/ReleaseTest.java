@@ -30,10 +30,10 @@ final class ReleaseTest
     @TempDir
     private Path directory;
 
-    private static NodeSetup setup(final NodeConfig config, final long keptBytes)
+    private static NodeSetup setup(final NodeSetup config, final long keptBytes)
     {
-        return NodeSetup.of(config)
-            .withRetention(new RetentionConfig(keptBytes, RetentionConfig.ALL, SEGMENT_LENGTH));
+        return config
+            .with(Setups.retention(new RetentionConfig(keptBytes, RetentionConfig.ALL, SEGMENT_LENGTH)));
     }
 
     private static void append(final SynodNode node, final int count) throws Exception
@@ -67,7 +67,7 @@ final class ReleaseTest
     {
         try (TestCluster cluster = new TestCluster(
             directory, 3, null, config -> setup(config, RetentionConfig.ALL));
-            ClusterAdmin admin = ClusterAdmin.connect(ClientConfig.defaults(cluster.members())))
+            ClusterAdmin admin = SynodClient.builder(cluster.members()).connectAdmin())
         {
             cluster.node(0).releaseThrough(Long.MAX_VALUE);
             cluster.node(1).releaseThrough(30_000);

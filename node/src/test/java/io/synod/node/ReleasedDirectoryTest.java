@@ -78,7 +78,7 @@ class ReleasedDirectoryTest
                 assertTrue(most >= COMMANDS - 1, "the last command had not come to all when they were killed: " + most);
             }
         }
-        final NodeConfig config = config(7, "7=127.0.0.1:" + TestCluster.freePorts(1)[0]);
+        final NodeSetup config = config(7, "7=127.0.0.1:" + TestCluster.freePorts(1)[0]);
         Restore.restore(file, config.dataDirectory(), config.journalConfig(), Restore.ALL);
         try (SynodNode node = Nodes.start(config))
         {
@@ -88,7 +88,7 @@ class ReleasedDirectoryTest
     }
 
     /** As the members were started then. */
-    private NodeConfig config(final int memberId, final String members)
+    private NodeSetup config(final int memberId, final String members)
     {
         final Properties properties = new Properties();
         properties.setProperty("memberId", Integer.toString(memberId));
@@ -100,7 +100,7 @@ class ReleasedDirectoryTest
         properties.setProperty("limits.maxCommandLength", "32k");
         properties.setProperty("limits.windowBytes", "128k");
         properties.setProperty("transport.peerTermLength", "1m");
-        return NodeConfig.load(properties);
+        return NodeSetup.load(properties);
     }
 
     private static String digest(final SynodNode node) throws Exception

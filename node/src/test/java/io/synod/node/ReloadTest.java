@@ -55,9 +55,9 @@ final class ReloadTest
 
     private SynodClient client(final String name)
     {
-        final ClientConfig open = ClientConfig.defaults(members);
+        final ClientConfig open = SynodClient.builder(members).config();
         final Keys keys = cluster.forClient(Party.client(name, Party.Right.parse("append")));
-        return SynodClient.connect(open.withTransport(open.transport().withKeys(write(name, keys))));
+        return open.withTransport(open.transport().withKeys(write(name, keys))).connect();
     }
 
     private NodeBuilder builder()
@@ -118,7 +118,7 @@ final class ReloadTest
     void theLogIsTruncatedWhenThatIsSaidLater() throws Exception
     {
         final NodeBuilder options = builder();
-        try (SynodNode node = options.start(); ClusterAdmin admin = ClusterAdmin.connect(node.clientConfig()))
+        try (SynodNode node = options.start(); ClusterAdmin admin = node.clientConfig().connectAdmin())
         {
             assertTrue(node.awaitLeader(LONG));
             for (int i = 0; i < 100; i++)

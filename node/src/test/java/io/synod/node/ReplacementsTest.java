@@ -56,9 +56,9 @@ final class ReplacementsTest
     {
         final long startNs = System.nanoTime();
         try (ProcessCluster cluster = ProcessCluster.start(directory, count);
-            Load load = new Load(ClientConfig.defaults(cluster.members()))
+            Load load = new Load(SynodClient.builder(cluster.members()).config())
                 .with(Load.OPEN, 500, 8).with(16, 500, 200).with(1, 500, 100).start();
-            ClusterAdmin operator = ClusterAdmin.connect(ClientConfig.defaults(cluster.members())))
+            ClusterAdmin operator = SynodClient.builder(cluster.members()).connectAdmin())
         {
             for (int i = 0; i < REPLACEMENTS; i++)
             {

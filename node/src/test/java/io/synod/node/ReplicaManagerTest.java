@@ -60,16 +60,16 @@ final class ReplicaManagerTest
         IntStream.range(0, nodes.length).forEach(this::start);
     }
 
-    private NodeConfig config(final int id)
+    private NodeSetup config(final int id)
     {
-        return TestCluster.steady(NodeConfig.defaults(id, members, directory.resolve("member" + id)))
-            .withSegmentLength(4 << 20);
+        return TestCluster.steady(Setups.of(id, members, directory.resolve("member" + id)))
+            .with(NodeOptions.SEGMENT_LENGTH, 4 << 20);
     }
 
     private void start(final int id)
     {
-        final NodeSetup setup = NodeSetup.of(config(id)).with(NodeOptions.NAMED_LOGS, true);
-        nodes[id] = NodeProcess.start(setup.config().processConfig(setup), null);
+        final NodeSetup setup = config(id).with(NodeOptions.NAMED_LOGS, true);
+        nodes[id] = NodeProcess.start(OptionViews.process(setup), null);
         nodes[id].replicaManager().start(log -> log.plan().options().machine().isEmpty() ? null : (command, reply) ->
         {
             if (command.buffer().getLong(command.offset()) == POISON)
@@ -100,7 +100,7 @@ final class ReplicaManagerTest
 
     private Appender newAppender(final int id)
     {
-        final NodeConfig config = config(0);
+        final NodeSetup config = config(0);
         final SharedChannels channels = new SharedChannels(config.transport(), config.members(),
             new ClientIdentity(config.clientIdentity().clusterId(), id), "127.0.0.1",
             PollingThreads.ofClient(config.transport()));
@@ -158,7 +158,7 @@ final class ReplicaManagerTest
         create(2, ALL, LogOptions.defaults().withMachine("any"));
         create(3, 0b001, LogOptions.defaults().withMachine("any"));
         append(2, 1, 1);
-        final NodeConfig config = config(0);
+        final NodeSetup config = config(0);
         final NamedReplica failing = nodes[0].replicaManager().log(3);
         final CountDownLatch closed = new CountDownLatch(1);
         failing.onClose(closed::countDown);

@@ -38,10 +38,10 @@ final class RetentionTest
     @TempDir
     private Path directory;
 
-    private NodeSetup setup(final NodeConfig config, final long bytes)
+    private NodeSetup setup(final NodeSetup config, final long bytes)
     {
-        return NodeSetup.of(config.withSegmentLength(SEGMENT_LENGTH))
-            .withRetention(new RetentionConfig(bytes, RetentionConfig.ALL, SEGMENT_LENGTH));
+        return config.with(NodeOptions.SEGMENT_LENGTH, SEGMENT_LENGTH)
+            .with(Setups.retention(new RetentionConfig(bytes, RetentionConfig.ALL, SEGMENT_LENGTH)));
     }
 
     private static void append(final SynodNode node, final int count) throws Exception

@@ -58,7 +58,7 @@ final class RightsTableTest
         machine = new GuardedMachine();
         // A raw client sends no request again, so the member must not step down when its disk is slow.
         cluster = new TestCluster(directory, 1, id -> machine, config ->
-            credentials.setup(config.withSessionTimeout(Duration.ofMinutes(10))));
+            credentials.setup(config.with(NodeOptions.SESSION_TIMEOUT, Duration.ofMinutes(10).toNanos())));
         cluster.leader();
         try (RawClient client = new RawClient(credentials.config(cluster, OTHER)))
         {

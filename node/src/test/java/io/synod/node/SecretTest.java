@@ -43,7 +43,7 @@ final class SecretTest
     void aMemberServesOnlyThoseWithOneOfItsSecrets() throws Exception
     {
         try (SynodNode node = member().secret(NEW + "," + OLD).start();
-            SynodClient own = SynodClient.connect(node.clientConfig());
+            SynodClient own = node.clientConfig().connect();
             SynodClient old = SynodClient.builder(members).secret(OLD).connect())
         {
             assertEquals(1, own.append(new byte[1]).get());
@@ -83,7 +83,7 @@ final class SecretTest
         final NodeSetup setup = member().secret(NEW).setup();
         final NodeSetup changed = member().secret(OLD).setup();
         Stream.of(
-            setup.config().toString(),
+            setup.toString(),
             SynodClient.builder(members).secret(NEW).config().toString(),
             setup.values().changesTo(changed.values(), NodeOptions.ofMember()).get(0).message(),
             assertThrows(ConfigException.class, member().secret('"' + NEW + '"')::setup).getMessage(),
@@ -103,9 +103,9 @@ final class SecretTest
     {
         final Path file = Files.writeString(directory.resolve("options"), "members=" + members + "\nsecret=" + NEW);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
-        assertTrue(assertThrows(ConfigException.class, () -> ClientConfig.load(file)).getMessage().contains("chmod"));
+        assertTrue(assertThrows(ConfigException.class, () -> Options.read(file)).getMessage().contains("chmod"));
 
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
-        assertEquals(NEW, ClientConfig.load(file).transport().secret());
+        assertEquals(NEW, ClientConfig.load(Options.read(file)).transport().secret());
     }
 }

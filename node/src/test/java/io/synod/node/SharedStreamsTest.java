@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -86,7 +87,7 @@ class SharedStreamsTest
     void threadsShareAStreamThatAStoppedReaderDoesNotHoldUp(final boolean isNamed) throws Exception
     {
         final int total = 20 + RING_FULL;
-        try (ManualPlacement nodes = new ManualPlacement(directory, 1, NodeSetup::of);
+        try (ManualPlacement nodes = new ManualPlacement(directory, 1, UnaryOperator.identity());
             SynodClient client = SynodClient.builder(nodes.members).connect())
         {
             final OrderedLog log =

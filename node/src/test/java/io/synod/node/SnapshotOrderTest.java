@@ -75,8 +75,8 @@ final class SnapshotOrderTest
     {
         final SlowMachine machine = new SlowMachine();
         try (TestCluster cluster = new TestCluster(directory, 1, i -> machine);
-            ClusterAdmin first = ClusterAdmin.connect(ClientConfig.defaults(cluster.members()));
-            ClusterAdmin second = ClusterAdmin.connect(ClientConfig.defaults(cluster.members())))
+            ClusterAdmin first = SynodClient.builder(cluster.members()).connectAdmin();
+            ClusterAdmin second = SynodClient.builder(cluster.members()).connectAdmin())
         {
             cluster.node(0).append(new byte[8]).get(1, TimeUnit.MINUTES);
             final FutureTask<SnapshotAnswer> answer =

@@ -76,8 +76,9 @@ final class StandingDiskTest
     void theMemberStillSaysHowItIs() throws Exception
     {
         final String members = TestCluster.membersOn(TestCluster.freePorts(1));
-        try (SynodNode node = Nodes.start(NodeSetup.of(NodeConfig.defaults(0, members, disk.resolve("member"))
-            .withSegmentLength(4 << 20).withDurability(Durability.FLUSHED)).withHttp("127.0.0.1:0")))
+        try (SynodNode node = Nodes.start(Setups.of(0, members, disk.resolve("member"))
+            .with(NodeOptions.SEGMENT_LENGTH, 4 << 20).with(NodeOptions.DURABILITY, Durability.FLUSHED)
+                .with(NodeOptions.HTTP, "127.0.0.1:0")))
         {
             node.append(new byte[1]).get(30, TimeUnit.SECONDS);
             final Process freezer = freeze();

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -247,8 +248,8 @@ final class StartPositionsTest
     void theOldestFollowsTruncationButTheBeginningAndAGapFail() throws Exception
     {
         final RetentionConfig none = new RetentionConfig(0, RetentionConfig.ALL, SEGMENT_LENGTH, 0);
-        final Function<NodeConfig, NodeSetup> setup =
-            config -> NodeSetup.of(config.withSegmentLength(SEGMENT_LENGTH)).withRetention(none);
+        final UnaryOperator<NodeSetup> setup =
+            config -> config.with(NodeOptions.SEGMENT_LENGTH, SEGMENT_LENGTH).with(Setups.retention(none));
         try (TestCluster cluster = new TestCluster(directory, 1, null, setup); SynodClient client = connect(cluster);
             LoggedLines logged = new LoggedLines())
         {

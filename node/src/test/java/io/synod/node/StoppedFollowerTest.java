@@ -53,7 +53,7 @@ final class StoppedFollowerTest
     private void measure(final int count, final int stopped)
     {
         try (ProcessCluster cluster = ProcessCluster.start(directory, count);
-            Load load = new Load(ClientConfig.defaults(cluster.members()))
+            Load load = new Load(SynodClient.builder(cluster.members()).config())
                 .with(1024, 0, 64)
                 .with(1024, 0, 64)
                 .start())

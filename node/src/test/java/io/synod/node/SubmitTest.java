@@ -53,7 +53,7 @@ final class SubmitTest
     void eachCommandHasItsAnswerHoweverManyLeadersDie() throws Exception
     {
         try (ProcessCluster cluster = ProcessCluster.startBank(directory, 3);
-            SynodClient client = SynodClient.connect(ClientConfig.defaults(cluster.members())))
+            SynodClient client = SynodClient.builder(cluster.members()).connect())
         {
             for (int kill = 0; kill < KILLS; kill++)
             {

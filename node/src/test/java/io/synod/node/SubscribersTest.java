@@ -57,7 +57,8 @@ final class SubscribersTest
         // given: one media driver for all of these clients, as a machine with many of them has it
         final TransportConfig transport = TransportConfig.defaults().withCommandsTermLength(256 << 10);
         try (ProcessCluster cluster = ProcessCluster.start(directory, 3);
-            Load load = new Load(ClientConfig.defaults(cluster.members())).with(MAX_IN_FLIGHT, PACE, LENGTH).start();
+            Load load =
+                new Load(SynodClient.builder(cluster.members()).config()).with(MAX_IN_FLIGHT, PACE, LENGTH).start();
             TransportDriver driver = TransportDriver.launch(
                 transport.withDriverMode(DriverMode.SHARED), error ->
                 {
@@ -67,7 +68,7 @@ final class SubscribersTest
             load.mark();
             ProcessCluster.await("the session is answered", load::isEachAckedSinceMark);
             final double rateAlone = load.rate(TURN_NS);
-            final ClientConfig config = ClientConfig.defaults(cluster.member(cluster.follower()))
+            final ClientConfig config = SynodClient.builder(cluster.member(cluster.follower())).config()
                 .withTransport(transport.withSharedDriver(driver.directory()));
             try (Readers readers = new Readers(config))
             {
@@ -121,8 +122,8 @@ final class SubscribersTest
 
         private Readers(final ClientConfig config)
         {
-            client = SynodClient.connect(config);
-            silentClient = SynodClient.connect(config);
+            client = config.connect();
+            silentClient = config.connect();
             for (int i = 0; i < SUBSCRIPTIONS; i++)
             {
                 final long[] last = { 0 };

@@ -123,7 +123,8 @@ final class SurvivorTest
         {
             final Path restored = newDirectory.resolve("member" + member);
             Restore.restore(directory.resolve("recovered"), restored,
-                NodeConfig.defaults(member, "0=a:1,1=b:1,2=c:1", restored).withSegmentLength(4 << 20).journalConfig(),
+                Setups.of(member, "0=a:1,1=b:1,2=c:1", restored).with(NodeOptions.SEGMENT_LENGTH, 4 << 20)
+                    .journalConfig(),
                 Restore.ALL);
         }
         try (TestCluster cluster = new TestCluster(newDirectory, 3, null))

@@ -93,7 +93,7 @@ final class SynodNodeTest
     void aRemoteClientAppendsAndReadsCommandsOfAnyLength()
     {
         try (TestCluster cluster = new TestCluster(directory, 3, null);
-            SynodClient client = SynodClient.connect(ClientConfig.defaults(cluster.members())))
+            SynodClient client = SynodClient.builder(cluster.members()).connect())
         {
             final int[] lengths = { 0, 1, 1407, 1408, 65_536, 1 << 20 };
             final Appender appender = client.newAppender();
@@ -159,10 +159,8 @@ final class SynodNodeTest
         try (TestCluster cluster = new TestCluster(directory, 3, null))
         {
             cluster.stop(2);
-            final NodeConfig config = cluster.config(2);
-            final SynodNode wiped = Nodes.start(new NodeConfig(2, config.members(), directory.resolve("wiped"),
-                config.clusterName(), config.timing(), config.limits(), 0, config.durability(),
-                config.segmentLength(), config.transport(), config.sessionTimeoutNs(), 10, IdleMode.BACKOFF));
+            final NodeSetup config = cluster.config(2);
+            final SynodNode wiped = Nodes.start(config.with(NodeOptions.DATA_DIRECTORY, directory.resolve("wiped")));
             try (wiped)
             {
                 TestCluster.await("it is told", () -> wiped.fault() != null);
@@ -176,12 +174,13 @@ final class SynodNodeTest
     void badConfigurationIsRefusedBeforeAnythingIsOpened()
     {
         final Path nothing = directory.resolve("nothing");
-        final NodeConfig good = NodeConfig.defaults(0, "0=127.0.0.1:1,1=127.0.0.1:2", nothing);
-        assertRefused("memberId=7", () -> NodeConfig.defaults(7, "0=127.0.0.1:1,1=127.0.0.1:2", nothing));
-        assertRefused("segmentLength=5000", () -> good.withSegmentLength(5000));
-        assertRefused("sessionTimeout=1ns", () -> good.withSessionTimeout(Duration.ofNanos(1)));
-        assertRefused("peerTermLength", () -> good.withTransport(good.transport().withPeerTermLength(1 << 20)));
-        assertRefused("clusterName", () -> good.withClusterName(""));
+        final NodeSetup good = Setups.of(0, "0=127.0.0.1:1,1=127.0.0.1:2", nothing);
+        assertRefused("memberId=7", () -> Setups.of(7, "0=127.0.0.1:1,1=127.0.0.1:2", nothing));
+        assertRefused("segmentLength=5000", () -> good.with(NodeOptions.SEGMENT_LENGTH, 5000));
+        assertRefused("sessionTimeout=1ns", () ->
+            good.with(NodeOptions.SESSION_TIMEOUT, Duration.ofNanos(1).toNanos()));
+        assertRefused("peerTermLength", () -> good.with(NodeOptions.PEER_TERM_LENGTH, 1 << 20));
+        assertRefused("clusterName", () -> good.with(NodeOptions.CLUSTER_NAME, ""));
         assertTrue(Files.notExists(nothing));
     }
 

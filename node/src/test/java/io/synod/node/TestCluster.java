@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
@@ -45,19 +45,19 @@ final class TestCluster implements AutoCloseable
     private final Path directory;
     private final String members;
     private final IntFunction<ReplicatedStateMachine> machines;
-    private final Function<NodeConfig, NodeSetup> setup;
+    private final UnaryOperator<NodeSetup> setup;
     private final SynodNode[] nodes;
 
     TestCluster(final Path directory, final int count, final IntFunction<ReplicatedStateMachine> machines)
     {
-        this(directory, count, machines, NodeSetup::of);
+        this(directory, count, machines, UnaryOperator.identity());
     }
 
     TestCluster(
         final Path directory,
         final int count,
         final IntFunction<ReplicatedStateMachine> machines,
-        final Function<NodeConfig, NodeSetup> setup)
+        final UnaryOperator<NodeSetup> setup)
     {
         this.directory = directory;
         this.setup = setup;
@@ -75,9 +75,9 @@ final class TestCluster implements AutoCloseable
     }
 
     /** Returns the configuration with the options of {@link Steady}. */
-    static NodeConfig steady(final NodeConfig config)
+    static NodeSetup steady(final NodeSetup config)
     {
-        return Steady.of(SynodNode.builder(NodeSetup.of(config))::option).setup().config();
+        return Steady.of(SynodNode.builder(config)::option).setup();
     }
 
     static int[] freePorts(final int count)
@@ -107,11 +107,11 @@ final class TestCluster implements AutoCloseable
         }
     }
 
-    NodeConfig config(final int memberId)
+    NodeSetup config(final int memberId)
     {
-        return steady(NodeConfig.defaults(memberId, members, directory.resolve("member" + memberId)))
-            .withSegmentLength(SEGMENT_LENGTH)
-            .withDurability(Durability.WRITTEN);
+        return steady(Setups.of(memberId, members, directory.resolve("member" + memberId)))
+            .with(NodeOptions.SEGMENT_LENGTH, SEGMENT_LENGTH)
+            .with(NodeOptions.DURABILITY, Durability.WRITTEN);
     }
 
     void start(final int memberId)
@@ -229,7 +229,7 @@ final class TestCluster implements AutoCloseable
             Start.beginning(), (sequence, timeNs, sessionId, buffer, offset, length) ->
                 read.add(buffer.getLong(offset))))
         {
-            await(count + " commands at " + node.config().memberId(), () ->
+            await(count + " commands at " + node.setup().memberId(), () ->
             {
                 subscription.poll(100);
                 return read.size() >= count;

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 
 import org.junit.jupiter.api.Test;
 
-import io.synod.node.NodeConfig;
+import io.synod.node.SynodNode;
 import io.synod.protocol.ConfigException;
 import io.synod.role.Limits;
 
@@ -16,7 +16,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** Limits that the heap has no room for. */
 final class HeapCheckTest
 {
-    private static final Limits DEFAULTS = NodeConfig.defaults(0, "0=127.0.0.1:20110", Path.of("d")).limits();
+    private static final Limits DEFAULTS = SynodNode.builder(0, "0=127.0.0.1:20110", Path.of("d")).setup().limits();
 
     private static Limits limits(final int maxSessions, final int rememberedRequests)
     {

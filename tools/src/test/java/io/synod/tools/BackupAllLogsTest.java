@@ -147,7 +147,7 @@ final class BackupAllLogsTest
 
     private long backupTime(final int member)
     {
-        return cluster.node(member).config().dataDirectory().resolve("backup").toFile().lastModified();
+        return cluster.node(member).setup().dataDirectory().resolve("backup").toFile().lastModified();
     }
 
     private void streamTo(final Path file) throws IOException, InterruptedException

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.Start;
 import io.synod.Subscription;
-import io.synod.node.NodeConfig;
 import io.synod.node.NodeSetup;
 import io.synod.node.SynodNode;
 import io.synod.testkit.JavaProcess;
@@ -116,8 +115,8 @@ final class KeysCommandTest
         final Path billing = directory.resolve("billing.keys");
         keys("new", cluster);
         keys("client", "billing", "--from", cluster, "--may", "append,read", billing);
-        final NodeConfig open = NodeConfig.defaults(0, members, directory.resolve("0"));
-        try (SynodNode node = SynodNode.builder(NodeSetup.of(open)).keys(cluster).start())
+        final NodeSetup open = SynodNode.builder(0, members, directory.resolve("0")).setup();
+        try (SynodNode node = SynodNode.builder(open).keys(cluster).start())
         {
             node.append(new byte[1]).get(1, TimeUnit.MINUTES);
             final Run status = Processes.synod(
@@ -139,8 +138,8 @@ final class KeysCommandTest
         final String admin = directory.resolve("admin.keys").toString();
         keys("new", cluster);
         keys("client", "ann", "--from", cluster, "--may", "administer", admin);
-        final NodeConfig open = NodeConfig.defaults(0, members, directory.resolve("0"));
-        try (SynodNode node = SynodNode.builder(NodeSetup.of(open)).keys(cluster).start())
+        final NodeSetup open = SynodNode.builder(0, members, directory.resolve("0")).setup();
+        try (SynodNode node = SynodNode.builder(open).keys(cluster).start())
         {
             node.append(new byte[1]).get(1, TimeUnit.MINUTES);
             try (Subscription billing =

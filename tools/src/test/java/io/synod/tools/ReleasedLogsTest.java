@@ -251,7 +251,7 @@ final class ReleasedLogsTest
         checkLogs(node.logs());
         if (writersOf(release).contains("ServicesWriter"))
         {
-            ServicesWriterChecks.checkAll(node.logs(), node.config().dataDirectory().endsWith(RESTORED));
+            ServicesWriterChecks.checkAll(node.logs(), node.setup().dataDirectory().endsWith(RESTORED));
         }
         if (writersOf(release).contains("GraphsWriter"))
         {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import io.synod.Consistency;
 import io.synod.backup.Restore;
 import io.synod.node.NodeBuilder;
-import io.synod.node.NodeConfig;
+import io.synod.node.NodeSetup;
 import io.synod.node.SynodNode;
 import io.synod.processes.FreePorts;
 import io.synod.store.KeyRange;
@@ -96,7 +96,7 @@ final class ReleasedStoreTest
     void theBackupIsRestored() throws Exception
     {
         final NodeBuilder member = member(0, FreePorts.members(1), "restored");
-        final NodeConfig config = member.setup().config();
+        final NodeSetup config = member.setup();
         Restore.restore(directory.resolve("backup.synod"), config.dataDirectory(), config.journalConfig(), Restore.ALL);
         nodes.add(member.start());
         try (Store store = Store.on(nodes.get(0)))

@@ -172,7 +172,7 @@ final class RestoreOneLogTest
 
     private static Path fileOf(final int member, final Object name)
     {
-        return cluster.node(member).config().dataDirectory().resolve("logs/" + name);
+        return cluster.node(member).setup().dataDirectory().resolve("logs/" + name);
     }
 
     /** Uploads the start of {@link #hello}. */

@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
 import io.synod.processes.FreePorts;
 
@@ -102,7 +101,7 @@ final class RollingRestartTest
     /** Appends numbers from 1 on, each when the one before is acknowledged. Returns how many. */
     private long append()
     {
-        try (SynodClient client = SynodClient.connect(ClientConfig.defaults(addresses)))
+        try (SynodClient client = SynodClient.builder(addresses).connect())
         {
             long count = 0;
             long lastNs = System.nanoTime();

@@ -17,8 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 import io.synod.ReplicatedStateMachine;
 import io.synod.journal.Durability;
 import io.synod.node.NodeBuilder;
-import io.synod.node.NodeConfig;
-import io.synod.node.NodeSetup;
 import io.synod.node.SynodNode;
 import io.synod.tools.Processes.Run;
 
@@ -39,8 +37,8 @@ final class SnapshotCommandTest
 
     private SynodNode launch(final ReplicatedStateMachine machine) throws Exception
     {
-        final NodeBuilder builder = SynodNode.builder(NodeSetup.of(NodeConfig.defaults(0, members, directory)
-            .withSegmentLength(SEGMENT_LENGTH).withDurability(Durability.WRITTEN)));
+        final NodeBuilder builder = SynodNode.builder(0, members, directory)
+            .option("segmentLength", Integer.toString(SEGMENT_LENGTH)).durability(Durability.WRITTEN);
         final SynodNode node = (machine == null ? builder : builder.stateMachine(machine)).start();
         for (int i = 0; i < 10; i++)
         {

@@ -9,7 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin;
 import io.synod.node.MemberChangeResult;
-import io.synod.node.NodeConfig;
+import io.synod.node.NodeSetup;
+import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
 import io.synod.support.Daemon;
 import io.synod.transport.aeron.MemberAddresses;
@@ -56,9 +57,9 @@ public final class ClusterView
      */
     public static ClusterView of(final SynodNode node)
     {
-        final NodeConfig config = node.config();
-        return new ClusterView(node, ClientConfig.defaults(config.members().toString())
-            .withClusterName(config.clusterName()), Map.of());
+        final NodeSetup setup = node.setup();
+        return new ClusterView(
+            node, SynodClient.builder(setup.members().toString()).clusterName(setup.clusterName()).config(), Map.of());
     }
 
     /**
@@ -89,13 +90,13 @@ public final class ClusterView
 
     long clusterId()
     {
-        return NodeConfig.clusterIdOf(config == null ? NodeConfig.DEFAULT_CLUSTER_NAME : config.clusterName());
+        return ClientConfig.clusterIdOf(config == null ? ClientConfig.DEFAULT_CLUSTER_NAME : config.clusterName());
     }
 
     /** The responding member's id for response headers: the local member, or the leader if there is no local one. */
     long memberId()
     {
-        return node != null ? numberOf(node.config().memberId()) : Math.max(1, leaderId());
+        return node != null ? numberOf(node.setup().memberId()) : Math.max(1, leaderId());
     }
 
     static long numberOf(final int memberId)
@@ -133,13 +134,13 @@ public final class ClusterView
     /** Whether the member runs in this process. */
     boolean isOwn(final int memberId)
     {
-        return node == null ? config == null : node.config().memberId() == memberId;
+        return node == null ? config == null : node.setup().memberId() == memberId;
     }
 
     /** Returns the host at which members reach this process, or null if it is unknown. */
     String ownHost()
     {
-        return node != null ? node.config().members().address(node.config().memberId()).host() :
+        return node != null ? node.setup().address().host() :
             config == null ? null : config.responseHost();
     }
 
@@ -206,7 +207,7 @@ public final class ClusterView
     {
         return CompletableFuture.supplyAsync(() ->
         {
-            try (ClusterAdmin admin = ClusterAdmin.connect(node == null ? config : node.clientConfig()))
+            try (ClusterAdmin admin = (node == null ? config : node.clientConfig()).connectAdmin())
             {
                 return call.run(admin);
             }

@@ -28,10 +28,9 @@ import io.synod.connections.ConnectionThreads;
 import io.synod.etcd.http.SharedPort;
 import io.synod.etcd.http.WebAccess;
 import io.synod.node.LoopLog;
-import io.synod.node.NodeConfig;
+import io.synod.node.NodeBuilder;
 import io.synod.node.SynodNode;
 import io.synod.protocol.ConfigException;
-import io.synod.role.Limits;
 import io.synod.store.Store;
 import io.synod.store.StoreCapacity;
 import io.synod.store.StoreStatus;
@@ -126,18 +125,14 @@ public final class EtcdGateway implements AutoCloseable
     }
 
     /**
-     * Raises a member's request size limit from 1 MiB to etcd's 1.5 MiB.
+     * Sets a member's request size limit to etcd's 1.5 MiB, instead of 1 MiB.
      *
-     * @param config the configuration of a member that has not started yet.
-     * @return a copy with higher limits.
+     * @return the same builder.
      */
-    public static NodeConfig withLongRequests(final NodeConfig config)
+    public static NodeBuilder withLongRequests(final NodeBuilder member)
     {
-        final Limits old = config.limits();
-        return config.withLimits(new Limits(old.windowSlots(), old.windowBytes(),
-            Math.max(old.maxBatchLength(), MAX_COMMAND_BYTES + HEAD_BYTES),
-            Math.max(old.maxCommandLength(), MAX_COMMAND_BYTES), old.maxSessions(), old.rememberedRequests(),
-            old.fetchSlots(), old.decidedMarkSlots()));
+        return member.maxCommandLength(MAX_COMMAND_BYTES)
+            .option("limits.maxBatchLength", Integer.toString(MAX_COMMAND_BYTES + HEAD_BYTES));
     }
 
     /**

@@ -56,7 +56,7 @@ final class Metrics
             final int leader = node.leaderMemberId();
             page.gauge("etcd_server_has_leader", "1 if this member knows a leader.", leader < 0 ? 0 : 1)
                 .gauge("etcd_server_is_leader", "1 if this member is the leader.",
-                    leader == node.config().memberId() ? 1 : 0)
+                    leader == node.setup().memberId() ? 1 : 0)
                 .counter("etcd_server_leader_changes_seen_total", "Leader changes seen since startup.",
                     leaderChanges.sum())
                 .gauge("etcd_server_proposals_committed_total", "Commands that this member knows are committed.",

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.synod.node.NodeConfig;
 import io.synod.node.NodeSetup;
 import io.synod.node.SynodNode;
 import io.synod.processes.FreePorts;
@@ -40,9 +39,9 @@ class FullStoreTest
     @Test
     void aFullStoreIsAnEtcdWithoutSpace() throws Exception
     {
-        final NodeConfig config = NodeConfig.defaults(0, FreePorts.members(1), directory.resolve("member"));
+        final NodeSetup config = SynodNode.builder(0, FreePorts.members(1), directory.resolve("member")).setup();
         try (SynodNode node =
-            SynodNode.builder(NodeSetup.of(config)).stateMachine(StoreMachine.withLimit(LIMIT)).start();
+            SynodNode.builder(config).stateMachine(StoreMachine.withLimit(LIMIT)).start();
             EtcdGateway gateway = EtcdGateway.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), node);
             Caller caller = new Caller(gateway.port()))
         {

@@ -41,7 +41,6 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
 import io.synod.processes.CuttableGateway;
 import io.synod.testkit.LongForm;
@@ -294,7 +293,7 @@ class LostMemberTest
         caller.callAll("Lock/Lock name: \"cut\" lease: " + holder, "KV/Put key: \"cut0\"");
         final CompletableFuture<String> watch = watchThatNeedsALeader(caller);
         final List<CompletableFuture<String>> waiting = new ArrayList<>();
-        final SynodClient client = SynodClient.connect(ClientConfig.defaults(members.get(0).members()));
+        final SynodClient client = SynodClient.builder(members.get(0).members()).connect();
         final EtcdGateway withoutMember =
             EtcdGateway.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), client);
         waiting.add(post(port, "lock/lock", "{\"name\":\"Y3V0\",\"lease\":" + grant(caller) + "}"));

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.etcd.command.EtcdCommand;
 import io.synod.machines.MachineLog;
-import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
 import io.synod.processes.FreePorts;
 import io.synod.testkit.JavaProcess;
@@ -84,7 +83,7 @@ class NodeWithGatewayTest
     /** Other members may serve ZooKeeper's clients, and this one must know what those do. */
     private void assertHasTree() throws Exception
     {
-        try (SynodClient client = SynodClient.connect(ClientConfig.defaults(members)))
+        try (SynodClient client = SynodClient.builder(members).connect())
         {
             final byte[] answer = MachineLog.of(client, TreeMachine.NAME)
                 .submit(TreeRequest.hello(new TreeRequest.Origin(1, 1))).get();

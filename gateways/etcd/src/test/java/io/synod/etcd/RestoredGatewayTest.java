@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
 import io.synod.processes.FreePorts;
@@ -126,7 +125,7 @@ class RestoredGatewayTest
     {
         final String file = directory.resolve("backup").toString();
         final SynodNode old = launch("old");
-        try (SynodClient client = SynodClient.connect(ClientConfig.defaults(members));
+        try (SynodClient client = SynodClient.builder(members).connect();
             EtcdGateway gateway =
                 EtcdGateway.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), client);
             Caller caller = new Caller(gateway.port()))

@@ -7,8 +7,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 
 import io.synod.journal.Durability;
-import io.synod.node.NodeConfig;
-import io.synod.node.NodeSetup;
 import io.synod.node.SynodNode;
 import io.synod.processes.FreePorts;
 import io.synod.store.StoreMachine;
@@ -30,9 +28,9 @@ final class SynodServer implements AutoCloseable
 
     static SynodServer start(final Path directory) throws IOException
     {
-        final SynodNode node = SynodNode.builder(NodeSetup.of(EtcdGateway.withLongRequests(
-            NodeConfig.defaults(0, FreePorts.members(1), directory.resolve("member"))
-            .withDurability(Durability.WRITTEN)))).stateMachine(new StoreMachine()).start();
+        final SynodNode node = EtcdGateway.withLongRequests(
+            SynodNode.builder(0, FreePorts.members(1), directory.resolve("member"))
+            .durability(Durability.WRITTEN)).stateMachine(new StoreMachine()).start();
         return new SynodServer(node, gatewayOf(node));
     }
 

@@ -208,9 +208,9 @@ class TwoGatewaysTest
     @Test
     void aGatewayWithoutAMemberNamesItself() throws Exception
     {
-        final ClientConfig members = ClientConfig.defaults(server.node().config().members().toString());
+        final ClientConfig members = SynodClient.builder(server.node().setup().members().toString()).config();
         final GatewayConfig config = GatewayConfig.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-        try (SynodClient client = SynodClient.connect(members);
+        try (SynodClient client = members.connect();
             EtcdGateway another = EtcdGateway.start(config.withCluster(ClusterView.of(members)), client);
             Caller second = new Caller(another.port()))
         {

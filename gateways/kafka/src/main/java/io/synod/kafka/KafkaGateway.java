@@ -91,10 +91,10 @@ public final class KafkaGateway implements AutoCloseable
             new MetadataApi(brokers, leaders, topics, config.autoCreatesTopics() ?
                 name -> Topics.on(logs).create(
                     name, config.defaultPartitions(), KafkaTopic.withNewId(LogOptions.defaults())) : null).addTo(apis);
-            final int maxRecordBytes = node.config().limits().maxCommandLength();
+            final int maxRecordBytes = node.setup().maxCommandLength();
             final TimeIndexes times = new TimeIndexes(leaders);
             final OpenTransactions transactions = new OpenTransactions(brokers, topics);
-            own(new ProduceApi(topics, leaders, transactions, node.config().limits(), config.producerExpiry(),
+            own(new ProduceApi(topics, leaders, transactions, node.setup().limits(), config.producerExpiry(),
                 recordMemory, this::memoryLoad, server.traffic(), times)).addTo(apis);
             final Scans scans = new Scans(SystemNanoClock.INSTANCE);
             parts.push(member.addMetrics(scans::visit)::run);
@@ -109,7 +109,7 @@ public final class KafkaGateway implements AutoCloseable
             new DeleteRecordsApi(logs, topics).addTo(apis);
             new LogDirsApi(node, topics).addTo(apis);
             final GroupApis groups = own(new GroupApis(
-                logs, brokers, leaders, topics, config.offsetRetention(), node.config().limits().maxCommandLength()));
+                logs, brokers, leaders, topics, config.offsetRetention(), node.setup().maxCommandLength()));
             groups.addTo(apis);
             parts.push(member.addMetrics(groups.transactionMetrics()::visit)::run);
             brokers.start();
@@ -172,18 +172,18 @@ public final class KafkaGateway implements AutoCloseable
         if (!config.address().getAddress().isLoopbackAddress() && config.tls().isEmpty() &&
             node.localMember().keys().isPresent())
         {
-            BackgroundLog.warn("member " + node.config().memberId() + ": the Kafka gateway does not use TLS, so its " +
+            BackgroundLog.warn("member " + node.setup().memberId() + ": the Kafka gateway does not use TLS, so its " +
                 "records are not encrypted: set gateway.certFile and gateway.keyFile");
         }
     }
 
     private static Broker brokerOf(final SynodNode node, final KafkaGatewayConfig config, final int port)
     {
-        final int id = node.config().memberId();
+        final int id = node.setup().memberId();
         final InetSocketAddress bound = config.address();
         return config.advertisedAddress().map(address -> new Broker(id, address.getHostString(), address.getPort()))
             .orElseGet(() -> new Broker(id, bound.getAddress().isAnyLocalAddress() ?
-            node.config().members().address(id).host() : bound.getHostString(), port));
+            node.setup().address().host() : bound.getHostString(), port));
     }
 
     /** Returns the port at which the gateway listens. */

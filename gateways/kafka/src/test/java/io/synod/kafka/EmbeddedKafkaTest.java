@@ -35,7 +35,7 @@ class EmbeddedKafkaTest
         final Path directory;
         try (EmbeddedKafka kafka = EmbeddedKafka.start())
         {
-            directory = kafka.node().config().dataDirectory();
+            directory = kafka.node().setup().dataDirectory();
             final Map<String, Object> settings = Map.of("bootstrap.servers", kafka.bootstrapServers());
             try (KafkaProducer<String, String> producer =
                 new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());

@@ -51,7 +51,7 @@ final class ServerFacts
 
     private boolean leads()
     {
-        return node.leaderMemberId() == node.config().memberId();
+        return node.leaderMemberId() == node.setup().memberId();
     }
 
     String role()
@@ -77,7 +77,7 @@ final class ServerFacts
         {
             // Synod's learners count as followers, because their gateways report the role "follower".
             final long followers = HEARD_PEER.matcher(node.metrics()).results()
-                .filter(peer -> Integer.parseInt(peer.group(1)) != node.config().memberId()).count();
+                .filter(peer -> Integer.parseInt(peer.group(1)) != node.setup().memberId()).count();
             figures.put("learners", followers);
             figures.put("synced_followers", followers);
             figures.put("synced_non_voting_followers", 0);
@@ -117,7 +117,7 @@ final class ServerFacts
     Map<String, Object> configuration()
     {
         final Map<String, Object> facts = new LinkedHashMap<>();
-        final String directory = node == null ? "" : node.config().dataDirectory().toAbsolutePath().toString();
+        final String directory = node == null ? "" : node.setup().dataDirectory().toAbsolutePath().toString();
         facts.put("client_port", port);
         facts.put("data_dir", directory);
         facts.put("data_log_dir", directory);
@@ -125,7 +125,7 @@ final class ServerFacts
         facts.put("max_client_cnxns", 0);
         facts.put("min_session_timeout", GatewayConfig.MIN_TIMEOUT_MS);
         facts.put("max_session_timeout", maxTimeoutMs);
-        facts.put("server_id", node == null ? -1 : node.config().memberId());
+        facts.put("server_id", node == null ? -1 : node.setup().memberId());
         facts.put("client_port_listen_backlog", ZooKeeperGateway.BACKLOG);
         return facts;
     }

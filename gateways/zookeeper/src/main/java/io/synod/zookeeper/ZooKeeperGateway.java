@@ -26,12 +26,11 @@ import io.synod.connections.Exposure;
 import io.synod.machines.MachineLog;
 import io.synod.machines.MainMachine;
 import io.synod.node.LoopLog;
-import io.synod.node.NodeConfig;
+import io.synod.node.NodeBuilder;
 import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.ConfigException.Prospect;
-import io.synod.role.Limits;
 import io.synod.spi.LocalMember;
 import io.synod.store.StoreMachine;
 import io.synod.tree.TreeCopy;
@@ -126,17 +125,14 @@ public final class ZooKeeperGateway implements AutoCloseable
     }
 
     /**
-     * Raises a member's request size limit so that it accepts ZooKeeper's largest requests, of 1 MiB.
+     * Sets a member's request size limit so that it accepts ZooKeeper's largest requests, of 1 MiB.
      *
-     * @param config the configuration of a member that has not started yet.
+     * @return the same builder.
      */
-    public static NodeConfig withLongRequests(final NodeConfig config)
+    public static NodeBuilder withLongRequests(final NodeBuilder member)
     {
-        final Limits old = config.limits();
-        return config.withLimits(new Limits(old.windowSlots(), old.windowBytes(),
-            Math.max(old.maxBatchLength(), MAX_COMMAND_BYTES + HEAD_BYTES),
-            Math.max(old.maxCommandLength(), MAX_COMMAND_BYTES), old.maxSessions(), old.rememberedRequests(),
-            old.fetchSlots(), old.decidedMarkSlots()));
+        return member.maxCommandLength(MAX_COMMAND_BYTES)
+            .option("limits.maxBatchLength", Integer.toString(MAX_COMMAND_BYTES + HEAD_BYTES));
     }
 
     /**

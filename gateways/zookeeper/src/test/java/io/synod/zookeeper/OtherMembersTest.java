@@ -16,8 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 import io.synod.ReplicatedStateMachine;
 import io.synod.node.ClusterAdmin;
 import io.synod.node.NodeBuilder;
-import io.synod.node.NodeConfig;
-import io.synod.node.NodeSetup;
 import io.synod.node.SynodNode;
 import io.synod.processes.FreePorts;
 import io.synod.testkit.Steady;
@@ -44,8 +42,8 @@ class OtherMembersTest
 
     private SynodNode launch(final int id, final ReplicatedStateMachine machine)
     {
-        final NodeBuilder builder = SynodNode.builder(NodeSetup.of(ZooKeeperGateway.withLongRequests(
-            NodeConfig.defaults(id, members, directory.resolve("member" + id)))));
+        final NodeBuilder builder = ZooKeeperGateway.withLongRequests(
+            SynodNode.builder(id, members, directory.resolve("member" + id)));
         Steady.of(builder::option);
         return (machine == null ? builder : builder.stateMachine(machine)).start();
     }
@@ -70,7 +68,7 @@ class OtherMembersTest
             GatewayConfig.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)).withClock(() -> 1);
         try (ZooKeeperGateway gateway = ZooKeeperGateway.start(config, serving, tree);
             WireClient client = new WireClient(ServerProcess.awaitServing(gateway.port()));
-            ClusterAdmin admin = ClusterAdmin.connect(serving.clientConfig()))
+            ClusterAdmin admin = serving.clientConfig().connectAdmin())
         {
             for (int i = 0; i < NODES; i++)
             {

@@ -37,7 +37,7 @@ import io.synod.Consistency;
 import io.synod.backup.Restore;
 import io.synod.journal.Durability;
 import io.synod.node.NodeBuilder;
-import io.synod.node.NodeConfig;
+import io.synod.node.NodeSetup;
 import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
 import io.synod.processes.FreePorts;
@@ -109,7 +109,7 @@ final class ReleasedTreeTest
     {
         final String members = FreePorts.members(1);
         final NodeBuilder member = member(0, members, "restored");
-        final NodeConfig config = member.setup().config();
+        final NodeSetup config = member.setup();
         Restore.restore(directory.resolve("backup.synod"), config.dataDirectory(), config.journalConfig(), Restore.ALL);
         final int port = start(member);
         checkTree(connect(port));

@@ -18,9 +18,6 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import io.synod.connections.PemFiles;
 import io.synod.journal.Durability;
 import io.synod.machines.MachineLog;
-import io.synod.node.ClientConfig;
-import io.synod.node.NodeConfig;
-import io.synod.node.NodeSetup;
 import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
 import io.synod.processes.FreePorts;
@@ -61,7 +58,7 @@ final class SynodServer implements AutoCloseable
     /** A gateway beside the members. */
     static SynodServer apart(final String members) throws IOException
     {
-        final SynodClient client = SynodClient.connect(ClientConfig.defaults(members));
+        final SynodClient client = SynodClient.builder(members).connect();
         return new SynodServer(null, client, ZooKeeperGateway.start(config(null), client));
     }
 
@@ -100,8 +97,8 @@ final class SynodServer implements AutoCloseable
 
     static SynodNode startNode(final int id, final String members, final Path directory, final TreeMachine tree)
     {
-        return Steady.of(SynodNode.builder(NodeSetup.of(ZooKeeperGateway.withLongRequests(
-            NodeConfig.defaults(id, members, directory.resolve("member" + id)).withDurability(Durability.WRITTEN))))
+        return Steady.of(ZooKeeperGateway.withLongRequests(
+            SynodNode.builder(id, members, directory.resolve("member" + id)).durability(Durability.WRITTEN))
             ::option).stateMachine(ZooKeeperGateway.host(tree)).start();
     }
 
@@ -112,7 +109,7 @@ final class SynodServer implements AutoCloseable
         final SynodNode node = startNode(id, members, directory, tree);
         if (IS_APART && config.tls == null)
         {
-            final SynodClient client = SynodClient.connect(ClientConfig.defaults(members));
+            final SynodClient client = SynodClient.builder(members).connect();
             return new SynodServer(node, client, ZooKeeperGateway.start(config, client));
         }
         return new SynodServer(node, null, ZooKeeperGateway.start(config, node, tree));
@@ -176,7 +173,7 @@ final class SynodServer implements AutoCloseable
     /** As commands are told who the members are. */
     String members()
     {
-        return node.config().members().toString();
+        return node.setup().members().toString();
     }
 
     @Override

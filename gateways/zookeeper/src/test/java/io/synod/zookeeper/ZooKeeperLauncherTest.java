@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin;
+import io.synod.node.SynodClient;
 import io.synod.processes.FreePorts;
 import io.synod.testkit.JavaProcess;
 import io.synod.transport.keys.KeyFile;
@@ -133,8 +134,8 @@ class ZooKeeperLauncherTest
         }
         awaitLine(err(), "this member leads, ballot");
 
-        final ClientConfig open = ClientConfig.defaults(members);
-        try (ClusterAdmin admin = ClusterAdmin.connect(open.withTransport(open.transport().withKeys(keys.toString()))))
+        final ClientConfig open = SynodClient.builder(members).config();
+        try (ClusterAdmin admin = open.withTransport(open.transport().withKeys(keys.toString())).connectAdmin())
         {
             assertTrue(admin.takeSnapshot(0, Duration.ofSeconds(30)).isPresent());
         }

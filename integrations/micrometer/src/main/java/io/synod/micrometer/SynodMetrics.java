@@ -87,13 +87,13 @@ public final class SynodMetrics implements MeterBinder, AutoCloseable
     {
         if (closed.getCount() == 0)
         {
-            throw new IllegalStateException("the metrics of member " + node.config().memberId() + " were closed");
+            throw new IllegalStateException("the metrics of member " + node.setup().memberId() + " were closed");
         }
         bound.add(meters);
         if (!isStarted)
         {
             isStarted = true;
-            Daemon.start("synod-metrics-" + node.config().memberId(), this::refreshUntilClosed);
+            Daemon.start("synod-metrics-" + node.setup().memberId(), this::refreshUntilClosed);
         }
     }
 
@@ -143,7 +143,7 @@ public final class SynodMetrics implements MeterBinder, AutoCloseable
                 if (!hasWarned)
                 {
                     hasWarned = true;
-                    System.getLogger("io.synod").log(Level.WARNING, "member " + node.config().memberId() +
+                    System.getLogger("io.synod").log(Level.WARNING, "member " + node.setup().memberId() +
                         ": a registry of metrics refuses some; this is said once", ex);
                 }
             }

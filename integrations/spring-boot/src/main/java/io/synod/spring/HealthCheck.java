@@ -102,7 +102,7 @@ record HealthCheck(Cluster cluster, Listeners listeners, Sinks sinks)
     private static void check(final SynodNode node, final Report health)
     {
         final int leader = node.leaderMemberId();
-        health.withDetail("memberId", node.config().memberId()).withDetail("decidedSequence", node.decidedSequence());
+        health.withDetail("memberId", node.setup().memberId()).withDetail("decidedSequence", node.decidedSequence());
         if (node.fault() != null)
         {
             health.down().withDetail("problem", "the node has stopped because of a fault: " + node.fault());

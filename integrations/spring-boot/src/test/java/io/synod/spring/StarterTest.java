@@ -198,8 +198,8 @@ class StarterTest
             "--synod.options.limits.maxSessions=77"))
         {
             node = assertInstanceOf(SynodNode.class, member.getBean(OrderedLog.class));
-            assertEquals("shop", node.config().clusterName());
-            assertEquals(77, node.config().limits().maxSessions());
+            assertEquals("shop", node.setup().clusterName());
+            assertEquals(77, node.setup().limits().maxSessions());
             append(member, order("tea"), order("milk"));
             assertCalls(member, "1 tea", "2 milk");
 

@@ -21,7 +21,6 @@ import jakarta.transaction.RollbackException;
 import jakarta.transaction.TransactionManager;
 
 import io.synod.OrderedLog;
-import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
 import io.synod.store.Store;
 
@@ -97,7 +96,7 @@ final class Teller
             connections = fileStore;
             return;
         }
-        final SynodClient client = SynodClient.connect(ClientConfig.defaults(members));
+        final SynodClient client = SynodClient.builder(members).connect();
         final SynodXa.Builder builder = SynodXa.builder(
             Store.on(isUntapped ? client : Taps.tap(OrderedLog.class, client, this::aroundLog)), APPLICATION);
         sources.forEach(builder::database);

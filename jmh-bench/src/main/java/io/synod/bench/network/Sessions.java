@@ -10,7 +10,7 @@ import io.synod.AckHandler;
 import io.synod.Acknowledged;
 import io.synod.Appender;
 import io.synod.bench.system.Client;
-import io.synod.node.ClientConfig;
+import io.synod.node.ClientBuilder;
 import io.synod.node.SynodClient;
 
 /**
@@ -36,7 +36,9 @@ final class Sessions implements Client, AckHandler
 
     Sessions(final Properties options)
     {
-        client = SynodClient.connect(ClientConfig.load(options));
+        final ClientBuilder builder = SynodClient.builder(options.getProperty("members"));
+        options.stringPropertyNames().forEach(name -> builder.option(name, options.getProperty(name)));
+        client = builder.connect();
         appenders[0] = client.newAppender();
     }
 

@@ -17,7 +17,7 @@ import io.synod.bench.system.ClusterSetup.FailOver;
 import io.synod.bench.system.Contender;
 import io.synod.bench.system.Member;
 import io.synod.bench.system.Subscribers;
-import io.synod.node.ClientConfig;
+import io.synod.node.ClientBuilder;
 import io.synod.node.NodeBuilder;
 import io.synod.node.NodeSetup;
 import io.synod.node.SynodClient;
@@ -112,18 +112,17 @@ public class SynodContender implements Contender
 
     public static SynodClient newClient(final ClusterSetup setup)
     {
-        return SynodClient.connect(clientConfig(setup, IntStream.range(0, setup.members())));
+        return clientBuilder(setup, IntStream.range(0, setup.members())).connect();
     }
 
-    public static ClientConfig clientConfig(final ClusterSetup setup, final IntStream memberIds)
+    public static ClientBuilder clientBuilder(final ClusterSetup setup, final IntStream memberIds)
     {
-        final Properties properties = new Properties();
-        properties.setProperty("members", members(setup, memberIds));
-        properties.setProperty("transport.loopbackMtuLength", Integer.toString(setup.mtuLength()));
+        final ClientBuilder builder = SynodClient.builder(members(setup, memberIds))
+            .option("transport.loopbackMtuLength", Integer.toString(setup.mtuLength()));
         setup.options().entrySet().stream()
             .filter(option -> option.getKey().startsWith("transport.") || "keys".equals(option.getKey()))
-            .forEach(option -> properties.setProperty(option.getKey(), option.getValue()));
-        return ClientConfig.load(properties);
+            .forEach(option -> builder.option(option.getKey(), option.getValue()));
+        return builder;
     }
 
     private static Properties memberProperties(final ClusterSetup setup, final int memberId)

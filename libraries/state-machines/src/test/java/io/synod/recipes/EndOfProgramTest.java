@@ -66,7 +66,7 @@ class EndOfProgramTest
 
     private static String members()
     {
-        return TestCluster.node().config().members().toString();
+        return TestCluster.node().setup().members().toString();
     }
 
     @Test

@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 
 import io.synod.node.AtExit;
-import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
 import io.synod.store.Store;
@@ -39,7 +38,7 @@ final class EndingProgram
             System.out.println(READY);
             return;
         }
-        final SynodClient client = SynodClient.connect(ClientConfig.defaults(args[1]));
+        final SynodClient client = SynodClient.builder(args[1]).connect();
         final Store store = Store.on(client);
         if (FAILS.equals(args[0]))
         {

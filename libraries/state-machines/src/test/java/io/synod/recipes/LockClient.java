@@ -8,7 +8,6 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
-import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
 import io.synod.store.Store;
 
@@ -30,7 +29,7 @@ final class LockClient implements ElectionListener
     /** Runs a client. The argument lists the members of the cluster. */
     public static void main(final String[] args) throws IOException, InterruptedException
     {
-        try (SynodClient client = SynodClient.connect(ClientConfig.defaults(args[0]));
+        try (SynodClient client = SynodClient.builder(args[0]).connect();
             Store store = Store.on(client).sharedLeaseTtl(LEASE))
         {
             final Candidate candidate = LeaderElection.of(store, "one").run("a client", new LockClient());

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.journal.Durability;
-import io.synod.node.NodeConfig;
 import io.synod.node.NodeSetup;
 import io.synod.node.SynodNode;
 import io.synod.processes.FreePorts;
@@ -47,9 +46,9 @@ class LocksTest
     static void start() throws Exception
     {
         // Without fsync, because tryAcquire() allows only a few seconds for all its commands.
-        final NodeConfig config = NodeConfig.defaults(0, FreePorts.members(1), directory.resolve("member"))
-            .withDurability(Durability.WRITTEN);
-        node = SynodNode.builder(NodeSetup.of(config)).stateMachine(new StoreMachine()).start();
+        final NodeSetup config = SynodNode.builder(0, FreePorts.members(1), directory.resolve("member"))
+            .durability(Durability.WRITTEN).setup();
+        node = SynodNode.builder(config).stateMachine(new StoreMachine()).start();
     }
 
     @AfterAll

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 import io.synod.journal.Durability;
-import io.synod.node.NodeConfig;
 import io.synod.node.NodeSetup;
 import io.synod.node.SynodNode;
 import io.synod.processes.FreePorts;
@@ -38,10 +37,10 @@ final class TestCluster implements BeforeAllCallback
             {
                 final Path directory = Files.createTempDirectory("synod-recipes");
                 // Without fsync, which can take longer than a recipe that must not wait allows for an answer.
-                final NodeConfig config = NodeConfig.defaults(0, FreePorts.members(1), directory.resolve("member"))
-                    .withDurability(Durability.WRITTEN);
+                final NodeSetup config = SynodNode.builder(0, FreePorts.members(1), directory.resolve("member"))
+                    .durability(Durability.WRITTEN).setup();
                 return new Member(
-                    directory, SynodNode.builder(NodeSetup.of(config)).stateMachine(new StoreMachine()).start());
+                    directory, SynodNode.builder(config).stateMachine(new StoreMachine()).start());
             }
             catch (final IOException ex)
             {

@@ -19,7 +19,6 @@ import io.synod.Start;
 import io.synod.machines.MachineLog;
 import io.synod.machines.StateMachines;
 import io.synod.node.ClientConfig;
-import io.synod.node.NodeConfig;
 import io.synod.node.NodeSetup;
 import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
@@ -69,14 +68,14 @@ class ConfinedClientTest
     {
         final String members = FreePorts.members(1);
         final Keys cluster = Keys.create();
-        final NodeConfig open = NodeConfig.defaults(0, members, directory.resolve("0")).withSegmentLength(4 << 20);
-        final ClientConfig config = ClientConfig.defaults(members);
+        final NodeSetup open =
+            SynodNode.builder(0, members, directory.resolve("0")).option("segmentLength", "4m").setup();
+        final ClientConfig config = SynodClient.builder(members).config();
         final String keys = write("billing.keys",
             cluster.forClient(Party.client("billing", Party.Right.parse("append,read"), "billing/")));
-        try (SynodNode node = SynodNode.builder(
-                NodeSetup.of(open.withTransport(open.transport().withKeys(write("cluster.keys", cluster)))))
+        try (SynodNode node = SynodNode.builder(open).option("keys", write("cluster.keys", cluster))
                 .stateMachine(new StateMachines().add("store", new StoreMachine())).start();
-            SynodClient client = SynodClient.connect(config.withTransport(config.transport().withKeys(keys)));
+            SynodClient client = config.withTransport(config.transport().withKeys(keys)).connect();
             Store all = Store.on(MachineLog.of(node, "store")); Store store = Store.on(MachineLog.of(client, "store")))
         {
             of(all.put("secret", VALUE));
@@ -98,7 +97,7 @@ class ConfinedClientTest
 
     private static void assertCannotReadByAppending(final ClientConfig config) throws Exception
     {
-        try (SynodClient client = SynodClient.connect(config); Store store = Store.on(MachineLog.of(client, "store")))
+        try (SynodClient client = config.connect(); Store store = Store.on(MachineLog.of(client, "store")))
         {
             of(store.put("temperature", VALUE));
             of(store.delete("temperature"));

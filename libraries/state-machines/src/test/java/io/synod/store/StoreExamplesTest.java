@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.synod.node.NodeConfig;
 import io.synod.node.NodeSetup;
 import io.synod.node.SynodNode;
 import io.synod.processes.FreePorts;
@@ -70,8 +69,8 @@ class StoreExamplesTest
     @Test
     void whoHasNoStoreIsToldSo() throws Exception
     {
-        final NodeConfig config = NodeConfig.defaults(0, FreePorts.members(1), directory.resolve("plain"));
-        try (SynodNode node = SynodNode.builder(NodeSetup.of(config)).start(); Store store = Store.on(node))
+        final NodeSetup config = SynodNode.builder(0, FreePorts.members(1), directory.resolve("plain")).setup();
+        try (SynodNode node = SynodNode.builder(config).start(); Store store = Store.on(node))
         {
             for (final CompletableFuture<?> future : List.of(store.put("config/limit", new byte[1]),
                 store.get("config/limit"), DistributedLock.of(store, "nightly").acquireAsync()))

@@ -88,11 +88,11 @@ class StoreTest
     @Test
     void aProgramHasOneConnectionAndOneThreadThatPollsIt() throws Exception
     {
-        final ClientConfig config = ClientConfig.defaults(members);
+        final ClientConfig config = SynodClient.builder(members).config();
         // The node has one too, once a test has asked for something there.
         final long pollersBefore = threadsNamed("synod-futures");
         final long sendersBefore = threadsNamed("synod-sender");
-        try (SynodClient client = SynodClient.connect(config); Store remote = Store.on(client))
+        try (SynodClient client = config.connect(); Store remote = Store.on(client))
         {
             of(client.append(new byte[1]));
             of(remote.put("a", bytes("1")));
@@ -111,7 +111,7 @@ class StoreTest
     void watchesAndLeasesWaitForRoomOnAnotherThreadThanTheirs() throws Exception
     {
         final Set<String> waiting = ConcurrentHashMap.newKeySet();
-        try (SynodClient client = SynodClient.connect(ClientConfig.defaults(members));
+        try (SynodClient client = SynodClient.builder(members).connect();
             Store full = Store.on((OrderedLog)Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[]{OrderedLog.class}, (proxy, method, arguments) ->
                 {

@@ -56,7 +56,7 @@ final class MonitoringTest
             // The gateway's TransactionBackupTest checks its metrics.
             wanted.removeIf(name -> name.startsWith("synod_kafka_"));
             wanted.removeIf(name -> told.contains("# TYPE " + name.replaceFirst("_bucket$", "") + ' '));
-            assertEquals(Set.of(), wanted, "member " + node.config().memberId() + " does not tell these");
+            assertEquals(Set.of(), wanted, "member " + node.setup().memberId() + " does not tell these");
         }
     }
 

@@ -289,7 +289,7 @@ public final class LocalCluster implements AutoCloseable
         {
             if (node.fault() != null)
             {
-                throw new SynodException(Reason.FAULTED, "member " + node.config().memberId() +
+                throw new SynodException(Reason.FAULTED, "member " + node.setup().memberId() +
                     " has stopped because of a fault: " + node.fault().getMessage(), node.fault());
             }
         }

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin;
 import io.synod.node.SynodClient;
 import io.synod.transport.client.MemberStatus;
@@ -49,7 +48,7 @@ class CutLinksTest
     {
         cluster = ProcessCluster.of(() -> new Sum(0)).members(SIZE).start();
         client = cluster.newClient();
-        admin = ClusterAdmin.connect(ClientConfig.defaults(cluster.members()));
+        admin = SynodClient.builder(cluster.members()).connectAdmin();
     }
 
     @AfterAll

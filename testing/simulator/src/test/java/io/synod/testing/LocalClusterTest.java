@@ -62,7 +62,7 @@ final class LocalClusterTest
         final LocalCluster cluster = LocalCluster.start(3);
         try (cluster)
         {
-            directory = cluster.node(0).config().dataDirectory().getParent();
+            directory = cluster.node(0).setup().dataDirectory().getParent();
             assertNotEquals(-1, cluster.node(2).leaderMemberId());
             client = cluster.newClient();
             assertEquals(1, resultOf(client.append(COMMAND)));

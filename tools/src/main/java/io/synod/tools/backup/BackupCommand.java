@@ -199,7 +199,7 @@ public final class BackupCommand extends ClientCommand
     {
         final List<ClusterAdmin.Answer> answers;
         final ClientConfig current;
-        try (ClusterAdmin admin = ClusterAdmin.connect(config))
+        try (ClusterAdmin admin = config.connectAdmin())
         {
             answers = awaitMembers(admin, stop);
             current = admin.config();

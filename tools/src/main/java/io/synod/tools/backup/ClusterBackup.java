@@ -93,7 +93,7 @@ final class ClusterBackup implements AutoCloseable
         }
         survey = new SourceSurvey(settings.timeoutNs, settings.hasNamedLogs, isStopped);
         holds = new TruncationHolds(settings.from);
-        client = SynodClient.connect(config);
+        client = config.connect();
         main = new SourceLog(0, BackupSet.MAIN, LogOptions.defaults(), client, config.members()::members,
             () -> connect(config));
     }

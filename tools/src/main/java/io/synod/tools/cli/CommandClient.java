@@ -12,7 +12,7 @@ public record CommandClient(SynodClient client) implements AutoCloseable
 {
     public static CommandClient connect(final ClientConfig config)
     {
-        return new CommandClient(SynodClient.connect(config));
+        return new CommandClient(config.connect());
     }
 
     @Override

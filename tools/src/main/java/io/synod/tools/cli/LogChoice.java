@@ -53,9 +53,9 @@ public final class LogChoice
     {
         if (name == null)
         {
-            return new Admin(ClusterAdmin.connect(config), null);
+            return new Admin(config.connectAdmin(), null);
         }
-        final SynodClient client = SynodClient.connect(config);
+        final SynodClient client = config.connect();
         try
         {
             of(client, config, timeoutNs);

@@ -18,7 +18,6 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.handle.Closing;
 import io.synod.member.Release;
 import io.synod.node.NodeBuilder;
-import io.synod.node.NodeConfig;
 import io.synod.node.NodeSetup;
 import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
@@ -135,9 +134,9 @@ final class Server
         }
         final NodeSetup member = options.member();
         lines = new NodeLogFormat(
-            member == null ? "gateway" : "member " + member.config().memberId(), logWriter, Clock.systemUTC());
+            member == null ? "gateway" : "member " + member.memberId(), logWriter, Clock.systemUTC());
         lines.captureLog();
-        log = member == null ? SynodClient.connect(options.client()) : launch(member);
+        log = member == null ? options.client().connect() : launch(member);
         for (int i = 0; i < gateways.size(); i++)
         {
             final int port = listen(gateways.get(i));
@@ -153,11 +152,10 @@ final class Server
 
     private SynodNode launch(final NodeSetup setup)
     {
-        final NodeConfig config = setup.config();
         if (!front.isTrial())
         {
-            lines.info("synod " + Release.NAME + ", member " + config.memberId() + " of cluster '" +
-                config.clusterName() + "' at " + config.members().address(config.memberId()).endpoint() +
+            lines.info("synod " + Release.NAME + ", member " + setup.memberId() + " of cluster '" +
+                setup.clusterName() + "' at " + setup.members().address(setup.memberId()).endpoint() +
                 " (UDP)" + (setup.listen().isEmpty() ? "" : ", listens at " + setup.listen()) + ", process " +
                 ProcessHandle.current().pid());
         }
@@ -293,7 +291,7 @@ final class Server
     {
         try
         {
-            final NodeConfig config = options.member().config();
+            final NodeSetup config = options.member();
             final String command = commandLine.getCommandSpec().qualifiedName();
             final PrintWriter err = commandLine.getErr();
             err.println(command + ": member " + config.memberId() +

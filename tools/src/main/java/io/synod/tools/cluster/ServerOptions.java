@@ -73,7 +73,7 @@ public record ServerOptions(
             // another cause, this load throws it again.
             final NodeSetup setup = NodeSetup.load(member);
             return new ServerOptions(setup, null, gateways, kinds, member.containsKey(COMMAND_LENGTH) ? null :
-                "requests to the gateways are limited to " + setup.config().limits().maxCommandLength() + " bytes " +
+                "requests to the gateways are limited to " + setup.limits().maxCommandLength() + " bytes " +
                     "instead of " + GATEWAY_COMMAND_LENGTH + ", because " + tooLong.getMessage() + ". Set " +
                     COMMAND_LENGTH + " to accept the lower limit");
         }

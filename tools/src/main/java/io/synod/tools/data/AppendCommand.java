@@ -104,7 +104,7 @@ public final class AppendCommand extends ClientCommand
         final PrintWriter err = commandLine().getErr();
         try (StopSignal stop = new StopSignal();
             LinePrinter printer = new LinePrinter(StandardOutput.buffered(out()), stop::isRequested);
-            SynodClient client = SynodClient.connect(config))
+            SynodClient client = config.connect())
         {
             final Appender appender = log.of(client, config, timeoutNs).newAppender();
             final AppendRun run = new AppendRun(appender, lines, pacer, isQuiet ? null : printer, err,

@@ -218,7 +218,7 @@ public final class TailCommand extends ClientCommand
         throws InterruptedException
     {
         final PrintWriter out = StandardOutput.buffered(out());
-        try (SynodClient client = SynodClient.connect(config))
+        try (SynodClient client = config.connect())
         {
             final OrderedLog all = log.of(client, config, timeoutNs);
             final OrderedLog opened = patterns == null ? all : all.filter(patterns);

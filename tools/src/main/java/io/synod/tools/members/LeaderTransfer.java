@@ -32,7 +32,7 @@ record LeaderTransfer(ClientConfig config, int memberId, long timeoutNs, PrintWr
     Optional<String> run(final String name) throws InterruptedException
     {
         final long startNs = System.nanoTime();
-        try (SynodClient client = SynodClient.connect(config))
+        try (SynodClient client = config.connect())
         {
             return transfer(client.logs(), name, startNs);
         }

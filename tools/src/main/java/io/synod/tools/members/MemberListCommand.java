@@ -30,7 +30,7 @@ final class MemberListCommand extends ClientCommand
     @Override
     public Integer call() throws InterruptedException
     {
-        try (ClusterAdmin admin = ClusterAdmin.connect(config()))
+        try (ClusterAdmin admin = config().connectAdmin())
         {
             final MemberStatus leader = admin.leader(STATUS_TIMEOUT).orElse(null);
             if (leader == null)

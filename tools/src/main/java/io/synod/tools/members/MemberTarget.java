@@ -86,7 +86,7 @@ public final class MemberTarget
     /** Makes the changes in order, and stops at the first failure. They share one timeout. Returns an exit code. */
     private int change(final Step... steps) throws InterruptedException
     {
-        try (ClusterAdmin admin = ClusterAdmin.connect(cluster.toConfig()))
+        try (ClusterAdmin admin = cluster.toConfig().connectAdmin())
         {
             final long deadlineNs = System.nanoTime() + timeoutNs;
             int exitCode = Exit.OK;

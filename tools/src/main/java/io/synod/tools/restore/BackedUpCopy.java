@@ -17,7 +17,7 @@ import io.synod.backup.Restore;
 import io.synod.backup.SyntheticBackup;
 import io.synod.journal.StorageFault;
 import io.synod.logs.NamedConfig;
-import io.synod.node.NodeConfig;
+import io.synod.node.NodeSetup;
 import io.synod.recovery.copy.LogCopy;
 import io.synod.retention.Survivor;
 import io.synod.spi.PartitionMarks;
@@ -39,18 +39,18 @@ final class BackedUpCopy implements LogCopy
 
     private final StoredBackup from;
     private final BackupSet.Log log;
-    private final NodeConfig config;
+    private final NodeSetup setup;
     private final Path scratch;
     private final long lastSequence;
     private final List<byte[]> repairs = new ArrayList<>();
     private RuntimeException failure;
 
-    BackedUpCopy(final StoredBackup from, final BackupSet.Log log, final NodeConfig config) throws IOException
+    BackedUpCopy(final StoredBackup from, final BackupSet.Log log, final NodeSetup setup) throws IOException
     {
         this.from = from;
         this.log = log;
-        this.config = config;
-        scratch = config.dataDirectory().resolve("repair");
+        this.setup = setup;
+        scratch = setup.dataDirectory().resolve("repair");
         lastSequence = Math.min(log.through(), from.verify(log).lastSequence());
     }
 
@@ -168,7 +168,7 @@ final class BackedUpCopy implements LogCopy
     private void restore(final BackupInput input, final Path directory, final long through) throws IOException
     {
         Restore.restore(
-            input, directory, NamedConfig.journal(config.journalConfig(), config.limits(), id()), through, () -> {});
+            input, directory, NamedConfig.journal(setup.journalConfig(), setup.limits(), id()), through, () -> {});
     }
 
     private <T> T unpack(final Use<T> use)

@@ -21,7 +21,6 @@ import io.synod.backup.Restore;
 import io.synod.diagnosis.StatusFormat;
 import io.synod.logs.LogDirectories;
 import io.synod.messaging.AtomicAppender;
-import io.synod.node.NodeConfig;
 import io.synod.node.NodeSetup;
 import io.synod.recovery.DeadLetterCheck;
 import io.synod.tools.backup.BackupMessages;
@@ -145,25 +144,24 @@ public final class RestoreCommand extends ToolCommand
                 "--allow-incomplete to restore what it has", Exit.INCOMPLETE);
         }
         final NodeSetup member = ServerOptions.ofMember(settings.read(Map.of()), values -> values).member();
-        final NodeConfig config = member.config();
         final List<BackupSet.Log> shortened = new RestorePoints(backup).shorten(points);
         checkExpiry(backup, member);
         if (backup.isSingleLog())
         {
-            restoreSingleLog(config, shortened.isEmpty() ? Restore.ALL : shortened.get(0).through());
+            restoreSingleLog(member, shortened.isEmpty() ? Restore.ALL : shortened.get(0).through());
         }
         else
         {
             final int replicas =
-                new SetRestore(backup, shortened, isAllRetained, config, each -> printError("warning: " + each)).run();
-            out().println(config.dataDirectory() + " is restored as member " + config.memberId() + ", with " +
+                new SetRestore(backup, shortened, isAllRetained, member, each -> printError("warning: " + each)).run();
+            out().println(member.dataDirectory() + " is restored as member " + member.memberId() + ", with " +
                 StatusFormat.number(replicas) + " of the named logs");
             warnOfExpiry(set);
             warnOfTransforms(set);
             shortened.forEach(log -> printError("warning: " + RestorePoints.consequenceOf(log)));
             if (!set.isComplete() || !shortened.isEmpty())
             {
-                warnOfDeadLetters(set, new LogDirectories(config.dataDirectory()));
+                warnOfDeadLetters(set, new LogDirectories(member.dataDirectory()));
             }
             BackupMessages.gapsIn(set).forEach(gap -> printError("warning: " + gap));
             out().println("Restore every member with the same --members, and then start them with namedLogs=true.");
@@ -226,7 +224,7 @@ public final class RestoreCommand extends ToolCommand
         }
     }
 
-    private void restoreSingleLog(final NodeConfig config, final long through) throws IOException
+    private void restoreSingleLog(final NodeSetup config, final long through) throws IOException
     {
         final BackupSummary backup = Restore.restore(file, config.dataDirectory(), config.journalConfig(), through);
         out().println(config.dataDirectory() + " has all commands up to " +

@@ -19,7 +19,7 @@ import io.synod.catalog.RestoredCatalog;
 import io.synod.logs.LogDirectories;
 import io.synod.logs.LogPlan;
 import io.synod.logs.NamedConfig;
-import io.synod.node.NodeConfig;
+import io.synod.node.NodeSetup;
 import io.synod.protocol.MemberSet;
 import io.synod.recovery.Resolution;
 import io.synod.recovery.copy.Finding;
@@ -35,7 +35,7 @@ import io.synod.tools.backup.StoredBackup;
  * @param report       receives what was repaired in a backup without a consistent cut.
  */
 record SetRestore(
-    StoredBackup from, List<BackupSet.Log> shortened, boolean keepsExpired, NodeConfig config, Consumer<Finding> report)
+    StoredBackup from, List<BackupSet.Log> shortened, boolean keepsExpired, NodeSetup setup, Consumer<Finding> report)
 {
     /** Verifies the whole set, and then restores it. Returns how many named logs have a replica on this member. */
     int run() throws IOException
@@ -50,8 +50,8 @@ record SetRestore(
             // a cluster.
             final BackupSet.Log main = from.set().hasMainLog() ? from.set().logs().get(0) : null;
             final long through = main == null ? 0 : chosen(main).through();
-            Restore.restore(through == 0 ? synthesize(synthetic, List.of()) : from.input(main), config.dataDirectory(),
-                config.journalConfig(), through == 0 ? Restore.ALL : through,
+            Restore.restore(through == 0 ? synthesize(synthetic, List.of()) : from.input(main), setup.dataDirectory(),
+                setup.journalConfig(), through == 0 ? Restore.ALL : through,
                 () -> restoreNamedLogs(synthetic, replicas));
             return replicas.get();
         }
@@ -82,7 +82,7 @@ record SetRestore(
         final List<BackedUpCopy> copies = new ArrayList<>();
         for (final BackupSet.Log log : from.set().namedLogs())
         {
-            copies.add(new BackedUpCopy(from, chosen(log), config));
+            copies.add(new BackedUpCopy(from, chosen(log), setup));
         }
         if (from.set().cut() == BackupSet.Cut.NONE)
         {
@@ -95,16 +95,16 @@ record SetRestore(
 
     private void restoreNamedLogs(final Path synthetic, final AtomicInteger replicas) throws IOException
     {
-        final long members = config.members().members();
+        final long members = setup.members().members();
         final RestoredCatalog catalog = new RestoredCatalog(members);
-        final LogDirectories directories = new LogDirectories(config.dataDirectory());
+        final LogDirectories directories = new LogDirectories(setup.dataDirectory());
         for (final BackedUpCopy log : repairedLogs())
         {
             final LogOptions retained =
                 keepsExpired && LogCopy.expires(log.options()) ? LogCopy.retainingAll(log.options()) : log.options();
             final LogOptions options = log.withCut(retained);
             final long founders = catalog.add(log.id(), log.name(), options);
-            if (MemberSet.contains(founders, config.memberId()))
+            if (MemberSet.contains(founders, setup.memberId()))
             {
                 log.restoreTo(directories.of(log.id()));
                 directories.write(new LogPlan(log.id(), log.name(), founders, false, options));
@@ -112,7 +112,7 @@ record SetRestore(
             }
         }
         Restore.restore(synthesize(synthetic, catalog.commands()), directories.of(Catalog.ID),
-            NamedConfig.journal(config.journalConfig(), config.limits(), Catalog.ID), Restore.ALL, () -> {});
+            NamedConfig.journal(setup.journalConfig(), setup.limits(), Catalog.ID), Restore.ALL, () -> {});
         directories.write(
             new LogPlan(Catalog.ID, Catalog.NAME, members, false, new Catalog().entry(Catalog.ID).options()));
     }

@@ -86,14 +86,14 @@ public final class DoctorCommand extends ClientCommand
         final List<Answer> before;
         final ClientConfig current;
         // Use a new client for each poll: the media driver would drop a client that stays idle during a long pause.
-        try (ClusterAdmin admin = ClusterAdmin.connect(config()))
+        try (ClusterAdmin admin = config().connectAdmin())
         {
             before = admin.status(Duration.ofNanos(timeoutNs));
             current = admin.config();
         }
         TimeUnit.NANOSECONDS.sleep(pauseNs);
         final List<Answer> now;
-        try (ClusterAdmin admin = ClusterAdmin.connect(current))
+        try (ClusterAdmin admin = current.connectAdmin())
         {
             now = admin.status(Duration.ofNanos(timeoutNs));
         }
@@ -175,7 +175,7 @@ public final class DoctorCommand extends ClientCommand
         throws InterruptedException
     {
         final long waitNs = isOtherwiseHealthy ? Math.max(timeoutNs, CATALOG_WAIT_NS) : SHORT_CATALOG_WAIT_NS;
-        try (SynodClient client = SynodClient.connect(config))
+        try (SynodClient client = config.connect())
         {
             final List<String> gaps =
                 new ArrayList<>(MissingParts.find(client.logs(), "").get(waitNs, TimeUnit.NANOSECONDS));

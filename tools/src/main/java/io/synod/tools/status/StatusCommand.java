@@ -74,7 +74,7 @@ public final class StatusCommand extends ClientCommand
     {
         final List<ClusterAdmin.Answer> answers;
         final ClientConfig config = config();
-        try (ClusterAdmin admin = ClusterAdmin.connect(config))
+        try (ClusterAdmin admin = config.connectAdmin())
         {
             answers = admin.status(Duration.ofNanos(timeoutNs));
         }

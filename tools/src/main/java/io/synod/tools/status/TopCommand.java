@@ -66,7 +66,7 @@ public final class TopCommand extends ClientCommand
     public Integer call() throws InterruptedException
     {
         final ClientConfig config = config();
-        try (ClusterAdmin admin = ClusterAdmin.connect(config))
+        try (ClusterAdmin admin = config.connectAdmin())
         {
             List<Answer> before = admin.status(TIMEOUT);
             long beforeNs = System.nanoTime();

@@ -16,6 +16,7 @@ import io.synod.diagnosis.StatusFormat;
 import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin.Answer;
 import io.synod.node.ClusterAdmin.Reach;
+import io.synod.node.SynodClient;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Keys;
@@ -27,7 +28,7 @@ final class OpenClusterTest
 {
     private static String told(final String host, final Reach reach, final String keys)
     {
-        final ClientConfig open = ClientConfig.defaults("0=" + host + ":20110");
+        final ClientConfig open = SynodClient.builder("0=" + host + ":20110").config();
         final ClientConfig config = open.withTransport(open.transport().withKeys(keys));
         final StringWriter out = new StringWriter();
         StatusFormat.printKeyAdvice(config.transport(),

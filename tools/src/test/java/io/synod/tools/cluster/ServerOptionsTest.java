@@ -58,7 +58,7 @@ final class ServerOptionsTest
         for (final String gateway : List.of("--etcd=127.0.0.1:0", "zookeeper.listen=127.0.0.1:0"))
         {
             final ServerOptions options = read(gateway + " " + option);
-            assertEquals(kibibytes << 10, options.member().config().limits().maxCommandLength());
+            assertEquals(kibibytes << 10, options.member().maxCommandLength());
             assertNull(options.warning());
         }
     }
@@ -69,7 +69,7 @@ final class ServerOptionsTest
     void aLimitThatLeavesNoRoomForLongRequestsIsReported(final String option, final String name) throws IOException
     {
         final ServerOptions options = read(ETCD + " " + option);
-        assertEquals(1 << 20, options.member().config().limits().maxCommandLength());
+        assertEquals(1 << 20, options.member().maxCommandLength());
         assertTrue(options.warning().contains("limited to 1048576 bytes") && options.warning().contains(name),
             options.warning());
     }
@@ -79,7 +79,7 @@ final class ServerOptionsTest
     {
         final ServerOptions options = read("etcd.cors=http://app zookeeper.admin=127.0.0.1:0");
         assertEquals(List.of(), options.kinds());
-        assertEquals(1 << 20, options.member().config().limits().maxCommandLength());
+        assertEquals(1 << 20, options.member().maxCommandLength());
     }
 
     @Test
@@ -87,10 +87,10 @@ final class ServerOptionsTest
     {
         final ServerOptions options = read("--kafka=127.0.0.1:0 kafka.advertise=a:1 --kafka-advertise=[::1]:9092");
         assertEquals(List.of(GatewayKind.KAFKA), options.kinds());
-        assertEquals(1 << 20, options.member().config().limits().maxCommandLength());
+        assertEquals(1 << 20, options.member().maxCommandLength());
         assertEquals("[::1]:9092", options.gateways().textOf(GatewayOptions.KAFKA_ADVERTISE));
         assertEquals(1600 << 10,
-            read("kafka.listen=127.0.0.1:0 " + ETCD).member().config().limits().maxCommandLength());
+            read("kafka.listen=127.0.0.1:0 " + ETCD).member().maxCommandLength());
     }
 
     @Test

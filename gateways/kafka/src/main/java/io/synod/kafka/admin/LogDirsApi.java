@@ -54,7 +54,7 @@ public final class LogDirsApi
         {
             final Map<Integer, LogDescription> byId =
                 logs.stream().collect(Collectors.toMap(log -> log.info().id(), log -> log));
-            final File directory = node.config().dataDirectory().toAbsolutePath().resolve("logs").toFile();
+            final File directory = node.setup().dataDirectory().toAbsolutePath().resolve("logs").toFile();
             return new DescribeLogDirsResponseData().setResults(List.of(new DescribeLogDirsResult()
                 .setLogDir(directory.getPath()).setTotalBytes(directory.getTotalSpace())
                 .setUsableBytes(directory.getUsableSpace())
@@ -88,7 +88,7 @@ public final class LogDirsApi
             final LogDescription log = logs.get(topic.partitions().get(index).id());
             for (final ReplicaInfo replica : log == null ? List.<ReplicaInfo>of() : log.replicas())
             {
-                if (replica.member() == node.config().memberId() && replica.hasResponded() &&
+                if (replica.member() == node.setup().memberId() && replica.hasResponded() &&
                     isWanted.test(name, index))
                 {
                     final long end = log.leader().orElse(replica).lastSequence();

@@ -97,7 +97,7 @@ final class ImportCommand extends ToolCommand implements Callable<Integer>
     private int send(final ZooKeeperData data, final ClientConfig config, final StopSignal stop)
         throws InterruptedException
     {
-        try (SynodClient client = SynodClient.connect(config))
+        try (SynodClient client = config.connect())
         {
             if (!client.awaitLeader(LEADER_TIMEOUT))
             {

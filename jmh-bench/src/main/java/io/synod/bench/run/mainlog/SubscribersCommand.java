@@ -47,12 +47,12 @@ public final class SubscribersCommand extends LoadedScenario
         underLoad("synod", unused ->
         {
             output("- commands/s without subscriptions: %,.0f", sampleRate());
-            final ClientConfig config = SynodContender.clientConfig(cluster.setup, IntStream.of(follower));
+            final ClientConfig config = SynodContender.clientBuilder(cluster.setup, IntStream.of(follower)).config();
             final TransportConfig transport = config.transport().withCommandsTermLength(TERM_LENGTH);
             try (TransportDriver driver =
                     TransportDriver.launch(transport.withDriverMode(DriverMode.SHARED), Throwable::printStackTrace);
                 SynodClient client =
-                    SynodClient.connect(config.withTransport(transport.withSharedDriver(driver.directory()))))
+                    config.withTransport(transport.withSharedDriver(driver.directory())).connect())
             {
                 measure(client);
             }

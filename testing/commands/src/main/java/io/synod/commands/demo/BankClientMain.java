@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 
 import io.synod.commands.bank.Accounts;
 import io.synod.commands.bank.ListKeys;
-import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
 import io.synod.serializability.Access;
 import io.synod.transactions.PartitionedStore;
@@ -37,7 +36,7 @@ final class BankClientMain
     @SuppressWarnings("FutureReturnValueIgnored")
     public static void main(final String[] args) throws Exception
     {
-        try (SynodClient client = SynodClient.connect(ClientConfig.defaults(args[0]));
+        try (SynodClient client = SynodClient.builder(args[0]).connect();
             BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)))
         {
             final PartitionedStore store = PartitionedStore.open(client.logs(), BankDemo.STORE).get();

@@ -14,7 +14,6 @@ import io.synod.LogOptions;
 import io.synod.commands.bank.Accounts;
 import io.synod.commands.bank.ListKeys;
 import io.synod.diagnosis.StatusFormat;
-import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
 import io.synod.serializability.Access;
 import io.synod.serializability.Report;
@@ -66,7 +65,7 @@ final class BankDemo
             "processes; journals in " + cluster.directory + (cluster.isTemporary ? ", removed at the end" : ""));
         cluster.options.add("namedLogs=true");
         cluster.launcher.startAll();
-        try (SynodClient client = SynodClient.connect(ClientConfig.defaults(cluster.members)))
+        try (SynodClient client = SynodClient.builder(cluster.members).connect())
         {
             open(client);
             work();

@@ -13,7 +13,6 @@ import org.agrona.concurrent.IdleStrategy;
 
 import io.synod.Appender;
 import io.synod.diagnosis.StatusFormat;
-import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin;
 import io.synod.node.SynodClient;
 import io.synod.protocol.Ballot;
@@ -48,7 +47,7 @@ record Demo(DemoCluster cluster, DemoPlan plan, DemoScreen screen)
             startMembers();
             final Load load;
             final FailOver failOver;
-            try (SynodClient client = SynodClient.connect(ClientConfig.defaults(cluster.members)))
+            try (SynodClient client = SynodClient.builder(cluster.members).connect())
             {
                 final Appender appender = client.newAppender();
                 await("a client is served", () ->
@@ -152,7 +151,7 @@ record Demo(DemoCluster cluster, DemoPlan plan, DemoScreen screen)
     private void printNetwork() throws InterruptedException
     {
         final List<LinkStatus> links;
-        try (ClusterAdmin admin = ClusterAdmin.connect(ClientConfig.defaults(cluster.members)))
+        try (ClusterAdmin admin = SynodClient.builder(cluster.members).connectAdmin())
         {
             links = admin.status(STATUS_TIMEOUT).stream().filter(answer -> answer.status() != null)
                 .flatMap(answer -> answer.status().links.stream()).toList();

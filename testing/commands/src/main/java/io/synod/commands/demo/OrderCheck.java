@@ -13,7 +13,6 @@ import org.agrona.concurrent.IdleStrategy;
 import io.synod.CommandHandler;
 import io.synod.Start;
 import io.synod.Subscription;
-import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
 import io.synod.support.MessageDigests;
 import io.synod.tools.cli.CommandText;
@@ -52,7 +51,7 @@ final class OrderCheck implements CommandHandler
     OrderCheck read(final String onlyMember, final long endSequence)
     {
         final IdleStrategy idle = new BackoffIdleStrategy();
-        try (SynodClient client = SynodClient.connect(ClientConfig.defaults(onlyMember));
+        try (SynodClient client = SynodClient.builder(onlyMember).connect();
             Subscription subscription = client.subscribe(Start.sequence(nextSequence), this))
         {
             long progressNs = System.nanoTime();

@@ -14,10 +14,8 @@ import io.synod.bench.synod.SynodContender;
 import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.Member;
 import io.synod.bench.zookeeper.ZooKeeperContender;
-import io.synod.node.NodeConfig;
 import io.synod.node.NodeSetup;
 import io.synod.node.SynodNode;
-import io.synod.role.Limits;
 import io.synod.tree.TreeMachine;
 import io.synod.zookeeper.GatewayConfig;
 import io.synod.zookeeper.ZooKeeperGateway;
@@ -59,15 +57,14 @@ public final class TreeContender extends ZooKeeperContender
     {
         final String members = IntStream.range(0, setup.members())
             .mapToObj(id -> id + "=127.0.0.1:" + setup.port(id)).collect(Collectors.joining(","));
-        final Limits limits = ZooKeeperGateway.withLongRequests(
-            NodeConfig.defaults(memberId, members, setup.directoryOf(memberId))).limits();
         final Properties properties = new Properties();
         properties.setProperty("memberId", Integer.toString(memberId));
         properties.setProperty("members", members);
         properties.setProperty("dataDirectory", setup.directoryOf(memberId).toString());
         properties.setProperty("durability", durability(setup));
-        properties.setProperty("limits.maxCommandLength", Integer.toString(limits.maxCommandLength()));
-        properties.setProperty("limits.maxBatchLength", Integer.toString(limits.maxBatchLength()));
+        // Room for the largest requests of ZooKeeper.
+        properties.setProperty("limits.maxCommandLength", "1600k");
+        properties.setProperty("limits.maxBatchLength", "1604k");
         properties.putAll(setup.options());
         properties.keySet().removeIf(name -> name.toString().startsWith("bench."));
         final TreeMachine tree = new TreeMachine();

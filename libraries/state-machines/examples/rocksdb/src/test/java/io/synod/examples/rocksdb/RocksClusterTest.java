@@ -84,7 +84,7 @@ class RocksClusterTest
         IntStream.range(0, 3).forEach(id -> start("m" + id, id, members));
         final int blank;
         try (SynodClient client = SynodClient.builder(members).connect();
-            ClusterAdmin admin = ClusterAdmin.connect(SynodClient.builder(members).config()))
+            ClusterAdmin admin = SynodClient.builder(members).connectAdmin())
         {
             await("a leader", () -> IntStream.range(0, 3).allMatch(id -> counter("m" + id, "caughtUp") == 1));
             load(client);
