@@ -80,7 +80,7 @@ public interface MemberLinks
     int maxCommandLength();
 
     /**
-     * The maximum length of a batch for {@link RequestOutbox#sendAppendBatch}, so that it fits into one datagram; 0 if
+     * The maximum length of a batch for {@link RequestOutbox#sendAppend}, so that it fits into one datagram; 0 if
      * commands should not be batched.
      */
     int maxBatchLength(int memberId);

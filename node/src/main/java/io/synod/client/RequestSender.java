@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client;
 
+import io.synod.protocol.AppendRequest;
 import io.synod.transport.client.RequestEncoder;
-import io.synod.transport.client.RequestOutbox;
 
 /**
  * Sends the requests in a {@link RequestWindow} to the leader in order, batches short ones, and resends those that may
@@ -21,6 +21,7 @@ final class RequestSender
     private final long retryIntervalNs;
     private final RetryAllowance allowance;
     private final WideWindow wide;
+    private final AppendRequest request = new AppendRequest();
     private long sessionId;
     private long sessionBase;
     private boolean isHeld;
@@ -287,10 +288,15 @@ final class RequestSender
         final long nextAtomic = window.nextAtomic(nextToSend);
         final int size = nextAtomic == nextToSend ? window.atomicSize(nextToSend) : window.batchSize(
             nextToSend, Math.min(limit, nextAtomic), maxCommandLength, maxBatchLength());
-        final RequestOutbox outbox = links.outbox(members.leader());
-        if (window.isTagged(nextToSend) ? !sendTagged(size, isWide ? oldest : 0, limit, maxCommandLength) :
-            nextAtomic == nextToSend ? isWide || !sendAtomic(size, oldest, limit, maxCommandLength) :
-            isWide ? !sendWide(outbox, size, oldest) : !send(outbox, size))
+        final int flags = (nextAtomic == nextToSend ? AppendRequest.ATOMIC : AppendRequest.PLAIN) |
+            (window.isTagged(nextToSend) ? AppendRequest.TAGGED : AppendRequest.PLAIN);
+        request.begin(sessionId, nextToSend - sessionBase, flags).wideAfter(isWide ? oldest - sessionBase : 0).commands(
+            window.buffer(), window.offset(nextToSend) - RequestWindow.HEAD_LENGTH,
+            window.batchLength(nextToSend, size), size);
+        final boolean isSent =
+            maySend(oldest, limit, maxCommandLength) && links.outbox(members.leader()).sendAppend(request);
+        request.clear();
+        if (!isSent)
         {
             return false;
         }
@@ -308,58 +314,29 @@ final class RequestSender
         return true;
     }
 
-    /**
-     * Sends an atomic append, if the limits allow. One that exceeds the limit of requests in flight is sent when
-     * nothing else is in flight. Members may then forget the sequences of its first requests, but the client
-     * derives them from the sequence of its last request.
-     */
-    private boolean sendAtomic(final int size, final long oldest, final long limit, final int maxCommandLength)
+    /** Whether the leader takes {@link #request} now. Other requests must end before {@code limit}. */
+    private boolean maySend(final long oldest, final long limit, final int maxCommandLength)
     {
-        return (nextToSend + size <= limit || nextToSend == oldest) &&
-            window.weight(nextToSend) <= maxCommandLength &&
-            links.outbox(members.leader()).sendAppendAtomic(sessionId, nextToSend - sessionBase, window.buffer(),
-                window.offset(nextToSend) - RequestWindow.HEAD_LENGTH, window.batchLength(nextToSend, size));
-    }
-
-    private boolean sendWide(final RequestOutbox outbox, final int size, final long oldest)
-    {
-        if (window.batchLength(nextToSend, size) > links.maxCommandLength() - RequestEncoder.MAX_EXTRA_HEAD_LENGTH)
+        final boolean isWide = request.oldestRequestId() != 0;
+        if (request.isTagged() && !takesTagged())
         {
-            // It waits until it can be sent with the shorter head of the narrow window.
             return false;
         }
-        return outbox.sendAppendWide(sessionId, nextToSend - sessionBase, oldest - sessionBase, window.buffer(),
-            window.offset(nextToSend) - RequestWindow.HEAD_LENGTH, window.batchLength(nextToSend, size));
+        if (request.isAtomic())
+        {
+            // One that exceeds the limit is sent when nothing else is in flight. Members may then forget the sequences
+            // of its first requests, but the client derives them from the sequence of its last request.
+            final long alone = request.isTagged() ? window.firstRequestId() : oldest;
+            return !isWide && (nextToSend + request.count() <= limit || nextToSend == alone) &&
+                window.weight(nextToSend) <= maxCommandLength;
+        }
+        // A long request waits until it can be sent with the shorter head of the narrow window.
+        return !isWide || request.length() <= links.maxCommandLength() - RequestEncoder.MAX_EXTRA_HEAD_LENGTH;
     }
 
     private int maxBatchLength()
     {
         final int extra = window.isTagged(nextToSend) ? RequestEncoder.MAX_EXTRA_HEAD_LENGTH : 0;
         return links.maxBatchLength(members.leader()) - extra;
-    }
-
-    /** Follows the rules of {@link #sendAtomic} and {@link #sendWide}. {@code oldest} is 0 within the narrow window. */
-    private boolean sendTagged(final int size, final long oldest, final long limit, final int maxCommandLength)
-    {
-        final boolean isAtomic = window.atomicSize(nextToSend) > 1;
-        final boolean fits = nextToSend + size <= limit || nextToSend == window.firstRequestId();
-        if (!takesTagged() || window.weight(nextToSend) > maxCommandLength || !fits ||
-            isAtomic && oldest != 0)
-        {
-            return false;
-        }
-        return links.outbox(members.leader()).sendAppendTagged(sessionId, numberOf(nextToSend),
-            oldest == 0 ? 0 : oldest - sessionBase, isAtomic, window.buffer(),
-            window.offset(nextToSend) - RequestWindow.HEAD_LENGTH, window.batchLength(nextToSend, size));
-    }
-
-    private boolean send(final RequestOutbox outbox, final int size)
-    {
-        final long number = nextToSend - sessionBase;
-        final int offset = window.offset(nextToSend);
-        return size == 1 ?
-            outbox.sendAppend(sessionId, number, window.buffer(), offset, window.length(nextToSend)) :
-            outbox.sendAppendBatch(sessionId, number, window.buffer(), offset - RequestWindow.HEAD_LENGTH,
-                window.batchLength(nextToSend, size));
     }
 }

@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.protocol.AppendRequest;
 import io.synod.protocol.CommandList;
 import io.synod.protocol.Proposal;
 import io.synod.protocol.Rejection;
@@ -31,12 +32,10 @@ final class ClientAppends
     private final DueReplies replies;
     private final ClientThrottle throttle;
     private final Consumer<String> onThrottled;
-    private final CommandSubstitution.Check admission;
-    private final CommandSubstitution.Check taggedAdmission;
+    private final CommandSubstitution admission;
+    private final AppendRequest substituted = new AppendRequest();
     private final boolean isNamedLog;
     private long commands;
-    /** Whether the current request stands for one that the client's credentials do not allow. */
-    private boolean isDenied;
 
     ClientAppends(
         final Replica replica,
@@ -56,9 +55,8 @@ final class ClientAppends
         throttle = links.clients().throttle;
         isNamedLog = links.isNamedLog();
         onThrottled = services::onRefused;
-        admission = (buffer, offset, length) ->
-            Objects.requireNonNullElse(services.refusalOf(buffer, offset, length), buffer);
-        taggedAdmission = CommandSubstitution.ofTagged(admission);
+        admission = new CommandSubstitution((buffer, offset, length) ->
+            Objects.requireNonNullElse(services.refusalOf(buffer, offset, length), buffer));
     }
 
     /** The number of commands that the replica has accepted. */
@@ -67,27 +65,29 @@ final class ClientAppends
         return commands;
     }
 
-    /**
-     * Offers one command, or a {@link CommandList} if the count is above 1 or the commands are tagged.
-     *
-     * @return false if the request must stay in its stream, and be delivered again.
-     */
-    boolean append(
-        final long connectionId,
-        final long sessionId,
-        final long requestId,
-        final int count,
-        final boolean isTagged,
-        final DirectBuffer buffer,
-        final int offset,
-        final int length,
-        final long nowNs)
+    /** Offers one command, or an atomic append. Returns false if the request must stay in its stream. */
+    boolean append(final long connectionId, final AppendRequest request, final long nowNs)
     {
         final Connection connection = connections.served(connectionId);
-        if (connection == null)
-        {
-            return true;
-        }
+        return connection == null || take(connection, request, request.buffer(), nowNs);
+    }
+
+    /** See {@link DeniedAppends#onAppendDenied}. */
+    boolean appendDenied(
+        final long connectionId, final AppendRequest request, final DirectBuffer substitute, final long nowNs)
+    {
+        final Connection connection = connections.served(connectionId);
+        return connection == null || substitute == null && !recordsRefusals(connection) ||
+            take(connection, request, substitute, nowNs);
+    }
+
+    /** {@code allowed} is the request's buffer if the client's rights allow it, and else its substitute, or null. */
+    private boolean take(
+        final Connection connection, final AppendRequest request, final DirectBuffer allowed, final long nowNs)
+    {
+        final long sessionId = request.sessionId();
+        final long requestId = request.firstRequestId();
+        final int count = request.count();
         connections.use(connection, sessionId, replies);
         connection.lead(replica.leaderBallot(), requestId, windowOf(connection));
         if (connection.dropped.drops(requestId, nowNs))
@@ -106,19 +106,20 @@ final class ClientAppends
             return onNoCapacity(connection, requestId, nowNs);
         }
         final long result = requestId > connection.ackedThrough + windowOf(connection) ?
-            replies.tooMany(sessionId) : admit(connection, requestId, count, isTagged, buffer, offset, length);
+            replies.tooMany(sessionId) : admit(connection, request, allowed);
         if (result > 0)
         {
             commands += Rejection.isRejection(result) ? 0 : count;
             if (isThrottled)
             {
+                final int length = request.length() - (request.isPlainCommand() ? CommandList.HEAD_LENGTH : 0);
                 throttle.onAppended(services.client(), count, length, nowNs);
             }
             if (requestId > connection.takenThrough)
             {
                 connection.dropped.clear();
             }
-            connection.takenThrough = Math.max(connection.takenThrough, requestId + count - 1);
+            connection.takenThrough = Math.max(connection.takenThrough, request.lastRequestId());
             // If an acknowledged request comes again, the acknowledgement was lost: send it again.
             connection.ackedThrough = Math.min(connection.ackedThrough, requestId - 1);
             connections.wake(connection);
@@ -129,53 +130,18 @@ final class ClientAppends
             onNoCapacity(connection, requestId, nowNs) : onNotTaken(connection, sessionId, result, nowNs);
     }
 
-    /** See {@link DeniedAppends#onAppendDenied}. */
-    boolean appendDenied(
-        final long connectionId,
-        final long sessionId,
-        final long requestId,
-        final int count,
-        final boolean isTagged,
-        final DirectBuffer substitute,
-        final long nowNs)
-    {
-        final Connection connection = connections.served(connectionId);
-        if (connection == null || substitute == null && !recordsRefusals(connection))
-        {
-            return true;
-        }
-        isDenied = true;
-        try
-        {
-            final int length = substitute == null ? 0 : substitute.capacity();
-            return append(connectionId, sessionId, requestId, count, isTagged, substitute, 0, length, nowNs);
-        }
-        finally
-        {
-            isDenied = false;
-        }
-    }
-
     /** See {@link io.synod.transport.client.RunInbox}. Only continues what {@link #append} has just accepted. */
-    int appendRun(
-        final long connectionId,
-        final long sessionId,
-        final long firstRequestId,
-        final boolean isTagged,
-        final DirectBuffer list,
-        final int offset,
-        final int length)
+    int appendRun(final long connectionId, final AppendRequest request)
     {
         final Connection connection = connections.served(connectionId);
-        if (connection == null || connection.sessionId != sessionId || connection.takenThrough != firstRequestId - 1 ||
+        if (connection == null || connection.sessionId != request.sessionId() ||
+            connection.takenThrough != request.firstRequestId() - 1 ||
             !throttle.isOff() || services.checksCommands() || services.checkHoldsCommand())
         {
             return 0;
         }
         final int maxCount = (int)Math.max(0, connection.ackedThrough + windowOf(connection) - connection.takenThrough);
-        final int count = isTagged ?
-            replica.offerTaggedRun(sessionId, firstRequestId, list, offset, length, maxCount) :
-            replica.offerRun(sessionId, firstRequestId, list, offset, length, maxCount);
+        final int count = replica.offerRun(request, maxCount);
         if (count > 0)
         {
             commands += count;
@@ -235,44 +201,33 @@ final class ClientAppends
      * Offers a request, unless the client's rights or the limit on the state's size refuse it. The log then records the
      * refusal, so that a later leader cannot execute the request, and reports the same outcome.
      */
-    private long admit(
-        final Connection connection,
-        final long requestId,
-        final int count,
-        final boolean isTagged,
-        final DirectBuffer buffer,
-        final int offset,
-        final int length)
+    private long admit(final Connection connection, final AppendRequest request, final DirectBuffer allowed)
     {
         if (replica.role() != Role.LEADER)
         {
             return Proposal.NOT_LEADER;
         }
-        final DirectBuffer admitted = buffer == null ? null :
-            !isTagged && count == 1 ? admission.apply(buffer, offset, length) :
-            !services.checksCommands() ? buffer :
-            CommandSubstitution.in(buffer, offset, length, isTagged ? taggedAdmission : admission);
-        return admitted == buffer && !isDenied ? offer(connection, requestId, count, isTagged, buffer, offset, length) :
-            refuse(connection, requestId, count, isTagged, admitted);
+        if (allowed != request.buffer())
+        {
+            return refuse(connection, request, allowed, Rejection.NOT_PERMITTED);
+        }
+        final DirectBuffer admitted = services.checksCommands() ? admission.in(request) : allowed;
+        return admitted == allowed ?
+            offer(connection, request) : refuse(connection, request, admitted, Rejection.LIMIT_REACHED);
     }
 
     /** A single command gets its substitute, whose answer explains the refusal. An atomic append stores nothing. */
     private long refuse(
-        final Connection connection,
-        final long requestId,
-        final int count,
-        final boolean isTagged,
-        final DirectBuffer substitute)
+        final Connection connection, final AppendRequest request, final DirectBuffer substitute, final int cause)
     {
-        final int cause = isDenied ? Rejection.NOT_PERMITTED : Rejection.LIMIT_REACHED;
         // Once this is true for a connection, it stays true.
         final boolean isRecorded = recordsRefusals(connection);
-        if (isRecorded && (substitute == null || count > 1))
+        if (isRecorded && (substitute == null || request.count() > 1))
         {
-            return replica.refuse(connection.sessionId, requestId, count, cause);
+            return replica.refuse(request, cause);
         }
         replica.substituteFor(isRecorded ? cause : 0);
-        final long result = offer(connection, requestId, count, isTagged, substitute, 0, substitute.capacity());
+        final long result = offer(connection, substituted.replacing(request, substitute));
         replica.substituteFor(0);
         return result;
     }
@@ -282,33 +237,18 @@ final class ClientAppends
         return connection.version >= MemberState.OUTCOMES_SINCE_VERSION && services.allowsRefusals();
     }
 
-    private long offer(
-        final Connection connection,
-        final long requestId,
-        final int count,
-        final boolean isTagged,
-        final DirectBuffer buffer,
-        final int offset,
-        final int length)
+    private long offer(final Connection connection, final AppendRequest request)
     {
-        if (!isTagged && count == 1)
+        final long unpacked = replica.offer(request);
+        if (unpacked != Proposal.TOO_LONG || request.isPlainCommand())
         {
-            return replica.offer(connection.sessionId, requestId, buffer, offset, length);
+            return unpacked;
         }
-        final long result = isTagged ? replica.offerTagged(connection.sessionId, requestId, buffer, offset, length) :
-            offerAll(connection.sessionId, requestId, buffer, offset, length);
+        final long result = !request.isTagged() && services.allowsPacking() ? replica.offerPacked(request) : unpacked;
         // Close the session if replacements have made the list too long. The client cannot know that, and would resend
         // the list forever.
         connection.isCloseWanted |= result == Proposal.TOO_LONG;
         return result;
-    }
-
-    private long offerAll(
-        final long sessionId, final long requestId, final DirectBuffer list, final int offset, final int length)
-    {
-        final long result = replica.offerAll(sessionId, requestId, list, offset, length);
-        return result == Proposal.TOO_LONG && services.allowsPacking() ?
-            replica.offerPacked(sessionId, requestId, list, offset, length) : result;
     }
 
     private boolean onNotTaken(final Connection connection, final long sessionId, final long result, final long nowNs)

@@ -8,7 +8,7 @@ import org.agrona.DirectBuffer;
 
 import io.synod.desk.DeskConfig;
 import io.synod.feed.Selection;
-import io.synod.protocol.CommandList;
+import io.synod.protocol.AppendRequest;
 import io.synod.protocol.Proposal;
 import io.synod.protocol.Role;
 import io.synod.replica.Replica;
@@ -293,77 +293,21 @@ public final class ClientService implements RunInbox, DeniedAppends
     }
 
     @Override
-    public boolean onAppend(
-        final long connectionId,
-        final long sessionId,
-        final long requestId,
-        final DirectBuffer buffer,
-        final int offset,
-        final int length)
+    public boolean onAppend(final long connectionId, final AppendRequest request)
     {
-        return appends.append(connectionId, sessionId, requestId, 1, false, buffer, offset, length, nowNs);
+        return appends.append(connectionId, request, nowNs);
     }
 
     @Override
-    public int onAppendRun(
-        final long connectionId,
-        final long sessionId,
-        final long firstRequestId,
-        final DirectBuffer list,
-        final int offset,
-        final int length)
+    public int onAppendRun(final long connectionId, final AppendRequest request)
     {
-        return appends.appendRun(connectionId, sessionId, firstRequestId, false, list, offset, length);
+        return appends.appendRun(connectionId, request);
     }
 
     @Override
-    public int onTaggedRun(
-        final long connectionId,
-        final long sessionId,
-        final long firstRequestId,
-        final DirectBuffer list,
-        final int offset,
-        final int length)
+    public boolean onAppendDenied(final long connectionId, final AppendRequest request, final DirectBuffer substitute)
     {
-        return appends.appendRun(connectionId, sessionId, firstRequestId, true, list, offset, length);
-    }
-
-    @Override
-    public boolean onAppendAtomic(
-        final long connectionId,
-        final long sessionId,
-        final long requestId,
-        final DirectBuffer list,
-        final int offset,
-        final int length)
-    {
-        final int count = CommandList.count(list, offset, length);
-        return appends.append(connectionId, sessionId, requestId, count, false, list, offset, length, nowNs);
-    }
-
-    @Override
-    public boolean onAppendTagged(
-        final long connectionId,
-        final long sessionId,
-        final long requestId,
-        final DirectBuffer list,
-        final int offset,
-        final int length)
-    {
-        final int commands = CommandList.count(list, offset, length);
-        return appends.append(connectionId, sessionId, requestId, commands, true, list, offset, length, nowNs);
-    }
-
-    @Override
-    public boolean onAppendDenied(
-        final long connectionId,
-        final long sessionId,
-        final long requestId,
-        final int count,
-        final boolean isTagged,
-        final DirectBuffer substitute)
-    {
-        return appends.appendDenied(connectionId, sessionId, requestId, count, isTagged, substitute, nowNs);
+        return appends.appendDenied(connectionId, request, substitute, nowNs);
     }
 
     @Override

@@ -7,10 +7,11 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.protocol.AppendRequest;
 import io.synod.protocol.CommandList;
 import io.synod.protocol.TaggedCommand;
 
-/** Checks the commands of an atomic append one by one. The check may keep, replace or reject each command. */
+/** Checks the commands of a request one by one. The check may keep, replace or reject each command. */
 final class CommandSubstitution
 {
     @FunctionalInterface
@@ -20,8 +21,17 @@ final class CommandSubstitution
         DirectBuffer apply(DirectBuffer buffer, int offset, int length);
     }
 
+    private final Check plain;
+    private final Check tagged;
+
+    CommandSubstitution(final Check check)
+    {
+        plain = check;
+        tagged = ofTagged(check);
+    }
+
     /** Applies a check to the command in a {@link TaggedCommand}. A replacement keeps the subject and the condition. */
-    static Check ofTagged(final Check check)
+    private static Check ofTagged(final Check check)
     {
         return (buffer, offset, length) ->
         {
@@ -38,16 +48,16 @@ final class CommandSubstitution
         };
     }
 
-    private CommandSubstitution()
-    {
-    }
-
     /**
-     * Checks each command in a list. Returns the same buffer if all are kept, null if one is rejected, or else a new
+     * Checks each command. Returns the request's buffer if all are kept, null if one is rejected, or else a new
      * {@link CommandList} with the replacements.
      */
-    static DirectBuffer in(final DirectBuffer list, final int offset, final int length, final Check check)
+    DirectBuffer in(final AppendRequest request)
     {
+        final Check check = request.isTagged() ? tagged : plain;
+        final DirectBuffer list = request.buffer();
+        final int offset = request.offset();
+        final int length = request.length();
         ExpandableArrayBuffer changed = null;
         int changedLength = 0;
         int at = offset;

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 
 import io.synod.Caller;
-import io.synod.protocol.CommandList;
+import io.synod.protocol.AppendRequest;
 import io.synod.protocol.SubscriptionDescriptor;
 import io.synod.session.ProducerClaim;
 import io.synod.support.SubjectFilter;
@@ -71,9 +71,9 @@ public final class RightsCheck implements RunInbox
     private final Consumer<String> orders;
     private final Consumer<String> refusals;
     private final Consumer<String> reasons = this::deny;
-    private final CommandSubstitution.Check commands =
-        (buffer, offset, length) -> authorized(buffer, offset, length, true);
-    private final CommandSubstitution.Check taggedCommands = CommandSubstitution.ofTagged(commands);
+    private final CommandSubstitution commands =
+        new CommandSubstitution((buffer, offset, length) -> authorized(buffer, offset, length, true));
+    private final AppendRequest restricted = new AppendRequest();
     /** The sender of the request being checked. */
     private Sender sender;
     /** Whether the state machine has given a reason to reject that request. */
@@ -229,110 +229,31 @@ public final class RightsCheck implements RunInbox
     }
 
     @Override
-    public boolean onAppend(
-        final long connectionId,
-        final long sessionId,
-        final long requestId,
-        final DirectBuffer buffer,
-        final int offset,
-        final int length)
+    public boolean onAppend(final long connectionId, final AppendRequest request)
     {
-        if (!begin(connectionId) || !mayUse(sessionId))
+        if (!begin(connectionId) || !mayUse(request.sessionId()))
         {
             return true;
         }
-        final DirectBuffer allowed = authorized(buffer, offset, length, true);
-        if (isRefused(buffer, allowed) && next instanceof DeniedAppends denied)
+        final DirectBuffer allowed = commands.in(request);
+        if (allowed == request.buffer())
         {
-            return denied.onAppendDenied(connectionId, sessionId, requestId, 1, false, allowed);
+            return next.onAppend(connectionId, request);
         }
-        final boolean isSame = allowed == buffer;
-        return allowed == null || next.onAppend(connectionId, sessionId, requestId,
-            allowed, isSame ? offset : 0, isSame ? length : allowed.capacity());
-    }
-
-    /** Whether the state machine has refused a request. A replacement without a reason only restricts it. */
-    private boolean isRefused(final DirectBuffer request, final DirectBuffer allowed)
-    {
-        return allowed == null || allowed != request && isDenied;
+        // A replacement without a reason only restricts the request.
+        if ((allowed == null || isDenied) && next instanceof DeniedAppends denied)
+        {
+            return denied.onAppendDenied(connectionId, request, allowed);
+        }
+        return allowed == null || next.onAppend(connectionId, restricted.replacing(request, allowed));
     }
 
     /** The commands of a client with credentials are authorized one by one. */
     @Override
-    public int onAppendRun(
-        final long connectionId,
-        final long sessionId,
-        final long firstRequestId,
-        final DirectBuffer list,
-        final int offset,
-        final int length)
+    public int onAppendRun(final long connectionId, final AppendRequest request)
     {
         return next instanceof RunInbox runs && senders.get().party().isMember() && begin(connectionId) &&
-            mayUse(sessionId) ? runs.onAppendRun(connectionId, sessionId, firstRequestId, list, offset, length) : 0;
-    }
-
-    @Override
-    public int onTaggedRun(
-        final long connectionId,
-        final long sessionId,
-        final long firstRequestId,
-        final DirectBuffer list,
-        final int offset,
-        final int length)
-    {
-        if (next instanceof RunInbox runs && begin(connectionId) && sender.party().isMember() && mayUse(sessionId))
-        {
-            return runs.onTaggedRun(connectionId, sessionId, firstRequestId, list, offset, length);
-        }
-        return 0;
-    }
-
-    @Override
-    public boolean onAppendAtomic(
-        final long connectionId,
-        final long sessionId,
-        final long requestId,
-        final DirectBuffer list,
-        final int offset,
-        final int length)
-    {
-        if (!begin(connectionId) || !mayUse(sessionId))
-        {
-            return true;
-        }
-        final DirectBuffer allowed = CommandSubstitution.in(list, offset, length, commands);
-        if (isRefused(list, allowed) && next instanceof DeniedAppends denied)
-        {
-            return denied.onAppendDenied(
-                connectionId, sessionId, requestId, CommandList.count(list, offset, length), false, allowed);
-        }
-        final boolean isSame = allowed == list;
-        return allowed == null || next.onAppendAtomic(
-            connectionId, sessionId, requestId, allowed, isSame ? offset : 0, isSame ? length : allowed.capacity());
-    }
-
-    @Override
-    public boolean onAppendTagged(
-        final long connectionId,
-        final long sessionId,
-        final long requestId,
-        final DirectBuffer list,
-        final int offset,
-        final int length)
-    {
-        if (!begin(connectionId) || !mayUse(sessionId))
-        {
-            return true;
-        }
-        final DirectBuffer allowed = CommandSubstitution.in(list, offset, length, taggedCommands);
-        if (isRefused(list, allowed) && next instanceof DeniedAppends denied)
-        {
-            return denied.onAppendDenied(
-                connectionId, sessionId, requestId, CommandList.count(list, offset, length), true, allowed);
-        }
-        final boolean isUnchanged = allowed == list;
-        return allowed == null || next.onAppendTagged(connectionId, sessionId, requestId,
-            allowed, isUnchanged ? offset : 0, isUnchanged ? length : allowed.capacity());
+            mayUse(request.sessionId()) ? runs.onAppendRun(connectionId, request) : 0;
     }
 
     @Override

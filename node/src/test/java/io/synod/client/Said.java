@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client;
 
-import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.protocol.AppendRequest;
 import io.synod.protocol.CommandList;
 import io.synod.session.ProducerClaim;
 import io.synod.support.SubjectFilter;
@@ -166,48 +166,25 @@ final class Said implements MemberLinks
         }
 
         @Override
-        public boolean sendAppend(
-            final long sessionId, final long requestId, final DirectBuffer buffer, final int offset, final int length)
+        public boolean sendAppend(final AppendRequest request)
         {
-            return say("append " + sessionId + " " + requestId);
-        }
-
-        @Override
-        public boolean sendAppendBatch(
-            final long sessionId, final long requestId, final DirectBuffer buffer, final int offset, final int length)
-        {
-            final StringJoiner lengths = new StringJoiner(" ");
-            for (int at = offset; at < offset + length; at += 4 + buffer.getInt(at, ByteOrder.LITTLE_ENDIAN))
+            final String from = request.sessionId() + " from " + request.firstRequestId() + " of ";
+            if (request.flags() != AppendRequest.PLAIN)
             {
-                lengths.add(Integer.toString(buffer.getInt(at, ByteOrder.LITTLE_ENDIAN)));
+                return say((request.isTagged() ? "tagged " : "atomic ") + from + request.count());
             }
-            return say("append " + sessionId + " from " + requestId + " of " + lengths);
-        }
-
-        @Override
-        public boolean sendAppendWide(
-            final long sessionId,
-            final long requestId,
-            final long oldestRequestId,
-            final DirectBuffer list,
-            final int offset,
-            final int length)
-        {
-            return say("wide " + sessionId + " from " + requestId + " of " + CommandList.count(list, offset, length) +
-                " after " + oldestRequestId);
-        }
-
-        @Override
-        public boolean sendAppendTagged(
-            final long sessionId,
-            final long requestId,
-            final long oldestRequestId,
-            final boolean isAtomic,
-            final DirectBuffer list,
-            final int offset,
-            final int length)
-        {
-            return say("tagged " + sessionId + " from " + requestId + " of " + CommandList.count(list, offset, length));
+            if (request.oldestRequestId() != 0)
+            {
+                return say("wide " + from + request.count() + " after " + request.oldestRequestId());
+            }
+            final StringJoiner lengths = new StringJoiner(" ");
+            final int limit = request.offset() + request.length();
+            for (int at = request.offset(); at < limit; at += 4 + CommandList.lengthAt(request.buffer(), at))
+            {
+                lengths.add(Integer.toString(CommandList.lengthAt(request.buffer(), at)));
+            }
+            return say("append " +
+                (request.count() == 1 ? request.sessionId() + " " + request.firstRequestId() : from + lengths));
         }
 
         @Override
@@ -215,13 +192,6 @@ final class Said implements MemberLinks
             final long subscriptionId, final long fromSequence, final SubjectFilter filter)
         {
             return say("subscribe " + subscriptionId + " from " + fromSequence + " to " + filter);
-        }
-
-        @Override
-        public boolean sendAppendAtomic(
-            final long sessionId, final long requestId, final DirectBuffer list, final int offset, final int length)
-        {
-            return say("atomic " + sessionId + " from " + requestId + " of " + CommandList.count(list, offset, length));
         }
 
         @Override

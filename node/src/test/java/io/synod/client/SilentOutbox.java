@@ -3,6 +3,7 @@ package io.synod.client;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.protocol.AppendRequest;
 import io.synod.session.ProducerClaim;
 import io.synod.support.SubjectFilter;
 import io.synod.transport.client.MemberOrder;
@@ -37,53 +38,13 @@ class SilentOutbox implements RequestOutbox
     }
 
     @Override
-    public boolean sendAppend(
-        final long sessionId, final long requestId, final DirectBuffer buffer, final int offset, final int length)
-    {
-        return true;
-    }
-
-    @Override
-    public boolean sendAppendBatch(
-        final long sessionId, final long requestId, final DirectBuffer buffer, final int offset, final int length)
-    {
-        return true;
-    }
-
-    @Override
-    public boolean sendAppendWide(
-        final long sessionId,
-        final long requestId,
-        final long oldestRequestId,
-        final DirectBuffer list,
-        final int offset,
-        final int length)
-    {
-        return true;
-    }
-
-    @Override
-    public boolean sendAppendTagged(
-        final long sessionId,
-        final long requestId,
-        final long oldestRequestId,
-        final boolean isAtomic,
-        final DirectBuffer list,
-        final int offset,
-        final int length)
+    public boolean sendAppend(final AppendRequest request)
     {
         return true;
     }
 
     @Override
     public boolean sendSubscribeFiltered(final long subscriptionId, final long fromSequence, final SubjectFilter filter)
-    {
-        return true;
-    }
-
-    @Override
-    public boolean sendAppendAtomic(
-        final long sessionId, final long requestId, final DirectBuffer list, final int offset, final int length)
     {
         return true;
     }

@@ -12,6 +12,7 @@ import io.synod.Append;
 import io.synod.client.TaggedCommands;
 import io.synod.client.aeron.RawClient;
 import io.synod.client.aeron.RawClient.Line;
+import io.synod.protocol.AppendRequest;
 import io.synod.protocol.CommandList;
 import io.synod.session.ProducerClaim;
 import io.synod.support.SubjectFilter;
@@ -132,7 +133,7 @@ final class Attempts
     /** The owner appends the first command of its session. */
     private static void submit(final Session session, final String command)
     {
-        session.line.send(to -> to.sendAppend(session.id, 1, text(command), 0, command.length()));
+        session.line.send(to -> to.sendAppend(AppendRequest.of(session.id, 1, command.getBytes(US_ASCII))));
         session.line.expect("onAcks");
     }
 
@@ -197,7 +198,7 @@ final class Attempts
     BooleanSupplier append(final Session session, final String start)
     {
         final String command = start + NUMBERS.incrementAndGet();
-        ownLine().send(to -> to.sendAppend(session.id, 1, text(command), 0, command.length()));
+        ownLine().send(to -> to.sendAppend(AppendRequest.of(session.id, 1, command.getBytes(US_ASCII))));
         return () -> machine.applied.contains(command);
     }
 
@@ -206,7 +207,7 @@ final class Attempts
         final String command = start + NUMBERS.incrementAndGet();
         final UnsafeBuffer batch = text("...." + command);
         batch.putInt(0, command.length(), ByteOrder.LITTLE_ENDIAN);
-        ownLine().send(to -> to.sendAppendBatch(session.id, 1, batch, 0, batch.capacity()));
+        ownLine().send(to -> to.sendAppend(AppendRequest.of(session.id, 1, AppendRequest.PLAIN, batch)));
         return () -> machine.applied.contains(command);
     }
 
@@ -214,7 +215,7 @@ final class Attempts
     {
         final String command = start + NUMBERS.incrementAndGet();
         final DirectBuffer list = CommandList.of(command.getBytes(US_ASCII));
-        ownLine().send(to -> to.sendAppendWide(session.id, 1, 1, list, 0, list.capacity()));
+        ownLine().send(to -> to.sendAppend(AppendRequest.of(session.id, 1, AppendRequest.PLAIN, list).wideAfter(1)));
         return () -> machine.applied.contains(command);
     }
 
@@ -222,7 +223,7 @@ final class Attempts
     {
         final String command = start + NUMBERS.incrementAndGet();
         final DirectBuffer list = TaggedCommands.of(Append.to("app/subject", command.getBytes(US_ASCII)));
-        ownLine().send(to -> to.sendAppendTagged(session.id, 1, 0, false, list, 0, list.capacity()));
+        ownLine().send(to -> to.sendAppend(AppendRequest.of(session.id, 1, AppendRequest.TAGGED, list)));
         return () -> machine.applied.contains(command);
     }
 
@@ -238,7 +239,7 @@ final class Attempts
     {
         final String command = start + NUMBERS.incrementAndGet();
         final DirectBuffer list = CommandList.of("app/put".getBytes(US_ASCII), command.getBytes(US_ASCII));
-        ownLine().send(to -> to.sendAppendAtomic(session.id, 1, list, 0, list.capacity()));
+        ownLine().send(to -> to.sendAppend(AppendRequest.of(session.id, 1, AppendRequest.ATOMIC, list)));
         return () -> machine.applied.contains(command);
     }
 
@@ -258,7 +259,7 @@ final class Attempts
         final Line own = ownLine();
         own.send(to -> to.sendKeepAlive(session.id, 0));
         own.status();
-        session.line.send(to -> to.sendAppend(session.id, 2, text("app/put"), 0, 7));
+        session.line.send(to -> to.sendAppend(AppendRequest.of(session.id, 2, "app/put".getBytes(US_ASCII))));
         session.line.client().await("acknowledged", () -> session.line.all("onAcks").size() > 1);
         return gets(own, "onResult", session.id, 2L);
     }

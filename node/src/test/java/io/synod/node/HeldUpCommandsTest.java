@@ -3,7 +3,6 @@ package io.synod.node;
 
 import java.util.concurrent.TimeUnit;
 
-import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -11,6 +10,7 @@ import io.synod.client.aeron.ClientConnection;
 import io.synod.client.aeron.LogRoute;
 import io.synod.client.aeron.PollingThreads;
 import io.synod.client.aeron.SharedChannels;
+import io.synod.protocol.AppendRequest;
 import io.synod.transport.FrameGroups;
 import io.synod.transport.aeron.ClientIngress;
 import io.synod.transport.aeron.ControlledFrameHandler;
@@ -29,7 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 final class HeldUpCommandsTest
 {
     private static final TransportConfig CONFIG = TransportConfig.defaults().withRequestTermLength(64 << 10);
-    private static final UnsafeBuffer COMMAND = new UnsafeBuffer(new byte[4000]);
+    private static final AppendRequest COMMAND = AppendRequest.of(7, 1, new byte[4000]);
 
     private final MemberAddresses members = MemberAddresses.parse(TestCluster.membersOn(TestCluster.freePorts(1)));
     private final ListenAddress own = ListenAddress.of(members.address(0), "");
@@ -82,7 +82,7 @@ final class HeldUpCommandsTest
             TestCluster.await("full", () ->
             {
                 turn.run();
-                refusals[0] = line.links().outbox(0).sendAppend(7, 1, COMMAND, 0, 4000) ? 0 : refusals[0] + 1;
+                refusals[0] = line.links().outbox(0).sendAppend(COMMAND) ? 0 : refusals[0] + 1;
                 return refusals[0] > 1000;
             });
             assertEquals(0, taken);
@@ -90,17 +90,17 @@ final class HeldUpCommandsTest
             TestCluster.await("both taken", () ->
             {
                 line.links().outbox(0).sendKeepAlive(7, 0);
-                line.links().outbox(0).sendAskMachine(1, 0, COMMAND, 0, 8);
+                line.links().outbox(0).sendAskMachine(1, 0, COMMAND.buffer(), 0, 8);
                 turn.run();
                 return taken >= 2;
             });
             TestCluster.await("the named log's commands are taken", () ->
             {
-                named.links().outbox(0).sendAppend(7, 1, COMMAND, 0, 4000);
+                named.links().outbox(0).sendAppend(COMMAND);
                 turn.run();
                 return namedTaken >= 100;
             });
-            assertFalse(line.links().outbox(0).sendAppend(7, 1, COMMAND, 0, 4000));
+            assertFalse(line.links().outbox(0).sendAppend(COMMAND));
         }
     }
 }

@@ -11,7 +11,6 @@ import java.util.NoSuchElementException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
-import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,6 +22,7 @@ import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.client.aeron.RawClient;
 import io.synod.client.aeron.RawClient.Line;
+import io.synod.protocol.AppendRequest;
 import io.synod.protocol.ConfigException;
 import io.synod.transport.client.SnapshotOutcome;
 import io.synod.transport.keys.KeyFile;
@@ -266,12 +266,12 @@ final class OwnershipTest
             try (RawClient client = new RawClient(as(cluster, who.split(" ")[0], who.split(" ")[1])))
             {
                 final Line line = client.connect(0);
-                line.send(to -> to.sendAppend(session, 1, new UnsafeBuffer(bytes(who)), 0, who.length()));
+                line.send(to -> to.sendAppend(AppendRequest.of(session, 1, bytes(who))));
                 // Commands keep their order: this one is applied after the one above, if that is.
                 final long own = line.openSession();
                 final String last = "after " + who;
                 final Line second = client.connect(0);
-                second.send(to -> to.sendAppend(own, 1, new UnsafeBuffer(bytes(last)), 0, last.length()));
+                second.send(to -> to.sendAppend(AppendRequest.of(own, 1, bytes(last))));
                 client.await(last, () -> machines[0].applied.contains(last));
                 assertEquals("billing append,read".equals(who), machines[0].applied.contains(who), who);
             }

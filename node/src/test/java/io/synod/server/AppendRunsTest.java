@@ -11,6 +11,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 import io.synod.desk.DeskConfig;
+import io.synod.protocol.AppendRequest;
 import io.synod.protocol.CommandList;
 import io.synod.protocol.Entry;
 import io.synod.quorum.Membership;
@@ -128,7 +129,7 @@ final class AppendRunsTest
                 frame.putBytes(0, head, 0, headLength);
                 frame.putBytes(headLength, body, bodyOffset, bodyLength);
                 return told.words.add("taken: " + requests.onFrame(frame, 0, frame.capacity()));
-            }).sendAppendBatch(sessionId, firstId, list, 0, list.capacity());
+            }).sendAppend(AppendRequest.of(sessionId, firstId, AppendRequest.PLAIN, list));
         }
     }
 

@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import io.synod.desk.DeskConfig;
+import io.synod.protocol.AppendRequest;
 import io.synod.quorum.Membership;
 import io.synod.replica.Replica;
 import io.synod.replica.ReplicaConfig;
@@ -26,7 +26,6 @@ final class ClientLimitsTest
 {
     private static final long SECOND_NS = 1_000_000_000L;
     private static final long STEP_NS = SECOND_NS / 200;
-    private static final UnsafeBuffer COMMAND = new UnsafeBuffer(new byte[1000]);
 
     private final DirectCluster cluster =
         new DirectCluster(List.of(ReplicaConfig.defaults(0, Membership.ofVoters(1))));
@@ -65,7 +64,7 @@ final class ClientLimitsTest
         private boolean append(final int length)
         {
             sender = name;
-            final boolean isTaken = service.onAppend(connectionId, session, taken + 1, COMMAND, 0, length);
+            final boolean isTaken = service.onAppend(connectionId, AppendRequest.of(session, taken + 1, new byte[length]));
             taken += isTaken ? 1 : 0;
             return isTaken;
         }
@@ -184,7 +183,7 @@ final class ClientLimitsTest
         assertTrue(loop.append(8));
         for (int i = 0; i < 100; i++)
         {
-            assertTrue(service.onAppend(loop.connectionId, loop.session, 1, COMMAND, 0, 8));
+            assertTrue(service.onAppend(loop.connectionId, AppendRequest.of(loop.session, 1, new byte[8])));
         }
         pass(SECOND_NS);
         assertTrue(loop.append(8));

@@ -16,6 +16,7 @@ import io.synod.feed.Selection;
 import io.synod.feed.TimeSearch;
 import io.synod.fuzz.FuzzTarget;
 import io.synod.fuzz.Messages;
+import io.synod.protocol.AppendRequest;
 import io.synod.quorum.Membership;
 import io.synod.replica.ReplicaConfig;
 import io.synod.role.Limits;
@@ -60,8 +61,9 @@ class ClientRequestsFuzzTest extends FuzzTarget
     protected List<byte[]> seeds()
     {
         return List.of(
-            script(client -> client.sendAppend(SESSION, 2, COMMAND, 0, 8)),
-            script(client -> client.sendAppendBatch(SESSION, 2, new UnsafeBuffer(new byte[8]), 0, 8)),
+            script(client -> client.sendAppend(AppendRequest.of(SESSION, 2, new byte[8]))),
+            script(client -> client.sendAppend(
+                AppendRequest.of(SESSION, 2, AppendRequest.PLAIN, new UnsafeBuffer(new byte[8])))),
             script(client -> client.sendKeepAlive(SESSION, 1)),
             script(client -> client.sendAskAnswers(SESSION, 1)),
             script(client -> client.sendCloseSession(SESSION)),
@@ -91,7 +93,7 @@ class ClientRequestsFuzzTest extends FuzzTarget
         final RequestEncoder other = encoder(2, frames);
         client.sendConnect(11, 12, "aeron:ipc");
         client.sendOpenSession(1);
-        client.sendAppend(SESSION, 1, COMMAND, 0, 8);
+        client.sendAppend(AppendRequest.of(SESSION, 1, new byte[8]));
         client.sendSavePosition(2, "billing", 2);
         last.accept(client);
         other.sendConnect(13, 14, "aeron:ipc");

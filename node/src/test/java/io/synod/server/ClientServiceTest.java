@@ -8,6 +8,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import io.synod.desk.DeskConfig;
+import io.synod.protocol.AppendRequest;
 import io.synod.quorum.Membership;
 import io.synod.replica.Replica;
 import io.synod.replica.ReplicaConfig;
@@ -28,7 +29,6 @@ final class ClientServiceTest
     private static final int MAX_IN_FLIGHT = 4;
     private static final long CLIENT = 77;
     private static final long OWNER = 5;
-    private static final UnsafeBuffer COMMAND = new UnsafeBuffer(new byte[8]);
     private static final UnsafeBuffer ANSWER = new UnsafeBuffer(new byte[16 << 10]);
     private static final UnsafeBuffer LONG_ANSWER = new UnsafeBuffer(new byte[48 << 10]);
 
@@ -85,7 +85,7 @@ final class ClientServiceTest
 
     private boolean append(final long session, final long requestId)
     {
-        return service.onAppend(CLIENT, session, requestId, COMMAND, 0, 8);
+        return service.onAppend(CLIENT, AppendRequest.of(session, requestId, new byte[8]));
     }
 
     private boolean result(final long session, final long requestId, final int length)
@@ -484,7 +484,7 @@ final class ClientServiceTest
         final long session = openSession(5);
         told.words.clear();
 
-        assertTrue(service.onAppend(CLIENT, session, 1, new UnsafeBuffer(new byte[2 << 20]), 0, 2 << 20));
+        assertTrue(service.onAppend(CLIENT, AppendRequest.of(session, 1, new byte[2 << 20])));
         pass(SECOND_NS / 10);
         assertEquals("state leads", told.last("state"));
 

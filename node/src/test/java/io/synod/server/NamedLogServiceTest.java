@@ -4,10 +4,10 @@ package io.synod.server;
 import java.util.List;
 import java.util.Map;
 
-import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 import io.synod.desk.DeskConfig;
+import io.synod.protocol.AppendRequest;
 import io.synod.quorum.Membership;
 import io.synod.replica.ReplicaConfig;
 import io.synod.testkit.DirectCluster;
@@ -23,7 +23,6 @@ final class NamedLogServiceTest
     private static final long SECOND_NS = 1_000_000_000L;
     private static final int MAX_IN_FLIGHT = 4;
     private static final int MAX_CLIENTS = 2;
-    private static final UnsafeBuffer COMMAND = new UnsafeBuffer(new byte[8]);
 
     private final NodeClients node = new NodeClients();
     private final Log log = new Log(true);
@@ -81,7 +80,7 @@ final class NamedLogServiceTest
         {
             for (long requestId = first; requestId <= last; requestId++)
             {
-                assertTrue(service.onAppend(1, session, requestId, COMMAND, 0, 8), "the frame leaves its stream");
+                assertTrue(service.onAppend(1, AppendRequest.of(session, requestId, new byte[8])), "the frame leaves its stream");
             }
         }
 

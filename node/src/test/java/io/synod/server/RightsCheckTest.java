@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Test;
 
 import io.synod.Append;
 import io.synod.client.TaggedCommands;
+import io.synod.protocol.AppendRequest;
+import io.synod.protocol.CommandList;
 import io.synod.session.ProducerClaim;
 import io.synod.support.SubjectFilter;
 import io.synod.transport.MachineStep;
@@ -46,8 +48,7 @@ final class RightsCheckTest
     {
         Stream.of("onConnect", "onDisconnect", "onKeepAlive", "onUnsubscribe", "onAskStatus")
             .forEach(name -> NEEDED.put(name, null));
-        Stream.of("onOpenSession", "onOpenProducer", "onAppend", "onAppendAtomic", "onAppendWide", "onCloseSession",
-            "onAskAnswers", "onAppendTagged")
+        Stream.of("onOpenSession", "onOpenProducer", "onAppend", "onAppendWide", "onCloseSession", "onAskAnswers")
             .forEach(name -> NEEDED.put(name, Right.APPEND));
         Stream.of("onSubscribe", "onCredit", "onAskMachine", "onAskPosition", "onAskStart", "onSavePosition")
             .forEach(name -> NEEDED.put(name, Right.READ));
@@ -230,7 +231,7 @@ final class RightsCheckTest
         assertEquals(needing(Right.READ), allowed(LogScope.named("orders/0"), "consume=orders:a"));
         assertEquals(needing(null, "onOpenSession", "onOpenProducer", "onCloseSession", "onAskAnswers",
             "onAppendWide"), allowed(groups, "consume=orders:a consume=orders:b consume=other:c"));
-        assertEquals(List.of("a/ b/", "a/ b/", "a/ b/", "a/ b/"), prefixes);
+        assertEquals(List.of("a/ b/", "a/ b/"), prefixes);
         assertFalse(groups.mayReadLog(party));
         assertEquals(Set.of(), allowed(groups, "produce=orders consume=orders"));
 
@@ -260,22 +261,12 @@ final class RightsCheckTest
             type == long.class ? 1L :
             type == int.class ? 0 :
             type == String.class ? "billing" :
+            type == AppendRequest.class ? AppendRequest.of(1, 1, new byte[8]) :
             type == SubjectFilter.class ? SubjectFilter.of("*") :
             type == SkipRequest.class ? new SkipRequest(0, new MachineStep(false, 1, 1, 1), true) :
             type == ProducerClaim.class ? new ProducerClaim("billing", ProducerClaim.Mode.NEXT, 1, 1, 0, 1) :
             type == MemberOrder.class ? new MemberOrder(MemberChange.REMOVE, 1) : (Object)new UnsafeBuffer(new byte[8]))
             .toArray();
-        if ("onAppendAtomic".equals(method.getName()))
-        {
-            // One empty command.
-            arguments[arguments.length - 1] = Integer.BYTES;
-        }
-        if ("onAppendTagged".equals(method.getName()))
-        {
-            final DirectBuffer list = TaggedCommands.of(Append.to("a", new byte[0]));
-            arguments[arguments.length - 3] = list;
-            arguments[arguments.length - 1] = list.capacity();
-        }
         final Object result = method.invoke(checked, arguments);
         // The result of onAppendWide only says whether its commands follow.
         assertTrue(result == null || (Boolean)result || "onAppendWide".equals(method.getName()),
@@ -329,23 +320,32 @@ final class RightsCheckTest
 
         passed.clear();
         instead = new UnsafeBuffer(new byte[1]);
-        call(RequestInbox.class.getMethod("onAppend", long.class, long.class, long.class, DirectBuffer.class, int.class,
-            int.class));
+        checked.onAppend(1, AppendRequest.of(1, 1, new byte[8]));
+        assertEquals(CommandList.of(new byte[1]), ((AppendRequest)passedWith[1]).buffer());
         checked.onAskMachine(1, 1, 0, new UnsafeBuffer(new byte[8]), 0, 8);
-        assertEquals(List.of("onAppend of 1", "onAskMachine of 1"), passed);
+        assertEquals(List.of("onAppend", "onAskMachine of 1"), passed);
     }
 
     @Test
     void onlyAMemberCanAppendARunWithoutACheckOfEachCommand()
     {
-        final DirectBuffer list = new UnsafeBuffer(new byte[8]);
-        assertEquals(1, ((RunInbox)checked).onAppendRun(1, 1, 1, list, 0, 8));
-        assertEquals(1, ((RunInbox)checked).onTaggedRun(1, 1, 1, list, 0, 8));
+        final AppendRequest run = AppendRequest.of(1, 1, AppendRequest.PLAIN, new UnsafeBuffer(new byte[8]));
+        assertEquals(1, ((RunInbox)checked).onAppendRun(1, run));
 
         party = Party.client("billing", Right.parse(ALL));
 
-        assertEquals(0, ((RunInbox)checked).onAppendRun(1, 1, 1, list, 0, 8));
-        assertEquals(0, ((RunInbox)checked).onTaggedRun(1, 1, 1, list, 0, 8));
+        assertEquals(0, ((RunInbox)checked).onAppendRun(1, run));
+    }
+
+    @Test
+    void eachCommandOfAnAtomicAppendIsAuthorized()
+    {
+        party = Party.client("billing", EnumSet.of(Right.APPEND), "billing/");
+        instead = new UnsafeBuffer(new byte[]{7});
+
+        checked.onAppend(1, AppendRequest.of(1, 1, AppendRequest.ATOMIC, CommandList.of(new byte[2], new byte[3])));
+
+        assertEquals(CommandList.of(new byte[]{7}, new byte[]{7}), ((AppendRequest)passedWith[1]).buffer());
     }
 
     @Test
@@ -355,9 +355,10 @@ final class RightsCheckTest
         instead = new UnsafeBuffer(new byte[]{7});
         final DirectBuffer list = TaggedCommands.of(Append.to("a", new byte[9]).unlessSubjectAfter(3));
 
-        checked.onAppendTagged(1, 1, 1, list, 0, list.capacity());
+        checked.onAppend(1, AppendRequest.of(1, 1, AppendRequest.TAGGED, list));
 
-        assertEquals(TaggedCommands.of(Append.to("a", new byte[]{7}).unlessSubjectAfter(3)), passedWith[3]);
+        assertEquals(TaggedCommands.of(Append.to("a", new byte[]{7}).unlessSubjectAfter(3)),
+            ((AppendRequest)passedWith[1]).buffer());
     }
 
     /** Its number can be guessed, and the answers to its commands would go to whoever asks. */
@@ -371,7 +372,7 @@ final class RightsCheckTest
         passed.clear();
         checked.onAskAnswers(2, 1, 1);
         checked.onCloseSession(2, 1);
-        assertTrue(checked.onAppend(2, 1, 1, new UnsafeBuffer(new byte[8]), 0, 8));
+        assertTrue(checked.onAppend(2, AppendRequest.of(1, 1, new byte[8])));
 
         assertEquals(List.of(), passed);
         assertEquals(List.of("refused to crow append: session 1 is not its own"), List.copyOf(Set.copyOf(audit)));
@@ -439,7 +440,7 @@ final class RightsCheckTest
         owner = RightsCheck.UNDECIDED;
         party = Party.client("billing", EnumSet.of(Right.APPEND));
         checked.onAskAnswers(1, 1, 1);
-        assertTrue(checked.onAppend(1, 1, 1, new UnsafeBuffer(new byte[8]), 0, 8));
+        assertTrue(checked.onAppend(1, AppendRequest.of(1, 1, new byte[8])));
         assertEquals(List.of(), passed);
         assertEquals(List.of(), audit);
     }

@@ -4,7 +4,6 @@ package io.synod.replica;
 import org.agrona.DirectBuffer;
 
 import io.synod.protocol.BatchDescriptor;
-import io.synod.protocol.CommandList;
 import io.synod.protocol.Entry;
 import io.synod.protocol.EntryKind;
 import io.synod.protocol.MemberSet;
@@ -148,67 +147,6 @@ final class Leader extends ReplicaPart
         }
         final long result = proposer.offer(sessionId, requestId, buffer, offset, length, step.timeNs());
         return result == Proposal.JOURNAL_FULL ? refusalForNoSpace() : result;
-    }
-
-    int offerRun(
-        final long sessionId,
-        final long firstRequestId,
-        final DirectBuffer list,
-        final int offset,
-        final int length,
-        final int maxCount)
-    {
-        return refusal(0) != 0 ? 0 :
-            proposer.extend(sessionId, firstRequestId, list, offset, length, maxCount, pipeline.capacity());
-    }
-
-    long offerAll(
-        final long sessionId, final long firstRequestId, final DirectBuffer list, final int offset, final int length)
-    {
-        if (handOver.isActive())
-        {
-            return Proposal.HANDING_OVER;
-        }
-        final long first = proposer.lookUp(sessionId, firstRequestId);
-        if (first != 0)
-        {
-            // This is a retry. Look up the last request: the chain has all of the requests or none, but the session
-            // table may remember only the last few.
-            final long last = proposer.lookUp(sessionId, firstRequestId + CommandList.count(list, offset, length) - 1);
-            return last == 0 ? Proposal.REQUEST_GAP : last;
-        }
-        final long bytes = CommandList.batchLength(list, offset, length);
-        if (bytes > limits.maxAtomicLength())
-        {
-            return Proposal.TOO_LONG;
-        }
-        space.expect((int)bytes);
-        if (!proposer.hasCapacity((int)bytes))
-        {
-            closeBatch();
-        }
-        final long refusal = refusal(proposer.openLength() + (int)bytes);
-        final long result = refusal != 0 ? refusal :
-            proposer.offerAll(sessionId, firstRequestId, list, offset, length, step.timeNs());
-        return result == Proposal.JOURNAL_FULL ? refusalForNoSpace() : result;
-    }
-
-    long offerPacked(
-        final long sessionId, final long firstRequestId, final DirectBuffer list, final int offset, final int length)
-    {
-        final long unpacked = offerAll(sessionId, firstRequestId, list, offset, length);
-        final long packedBytes = CommandList.packedLength(list, offset, length);
-        if (unpacked != Proposal.TOO_LONG || packedBytes > limits.maxAtomicLength())
-        {
-            return unpacked;
-        }
-        space.expect((int)packedBytes);
-        closeBatch();
-        final long noCapacity = refusal((int)packedBytes);
-        final long last = noCapacity != 0 ? noCapacity :
-            proposer.offerPacked(sessionId, firstRequestId, list, offset, length, step.timeNs());
-        closeBatch(); // A packed batch has nothing else, because it cannot have subjects.
-        return last == Proposal.JOURNAL_FULL ? refusalForNoSpace() : last;
     }
 
     /** Returns {@code WINDOW_FULL} while a lack of journal space may be temporary, and then {@code JOURNAL_FULL}. */

@@ -7,6 +7,7 @@ import io.synod.annotation.Internal;
 import io.synod.port.Inbox;
 import io.synod.port.Journal;
 import io.synod.port.Outbox;
+import io.synod.protocol.AppendRequest;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Proposal;
@@ -46,7 +47,7 @@ public final class Replica extends ReplicaPart
     private final EntryRepair repair;
     private final Follower follower;
     private final Leader leader;
-    private final TaggedOffers tagged;
+    private final ListOffers lists;
     private final MemberRole memberRole;
     private final ReplicaReads reads;
     private final Heartbeats heartbeats;
@@ -95,7 +96,7 @@ public final class Replica extends ReplicaPart
         follower = new Follower(this);
         final Candidate candidate = new Candidate(this);
         leader = new Leader(this, restoredSlot);
-        tagged = new TaggedOffers(leader);
+        lists = new ListOffers(leader);
         memberRole = new MemberRole(this, follower, candidate, leader, repair);
         final ReadRounds rounds =
             new ReadRounds(memberId, membership, links, lease, config.timing().heartbeatIntervalNs());
@@ -205,37 +206,21 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * As {@link #offer}, for the commands of a {@link io.synod.protocol.CommandList}, which have consecutive request
-     * ids. All go into one entry, or none does. Returns the last one's sequence, or a code of {@link Proposal}.
+     * As the other {@code offer}, for well-formed commands that all go into one entry, or none does. Returns the last
+     * one's sequence, or a code of {@link Proposal}. If a condition fails, the requests are used up, and the result is
+     * a {@link io.synod.protocol.Rejection}, which becomes final like a sequence.
      */
-    public long offerAll(
-        final long sessionId, final long firstRequestId, final DirectBuffer list, final int offset, final int length)
+    public long offer(final AppendRequest request)
     {
         step.begin();
-        return step.end(memberRole.isLeader() ?
-            leader.offerAll(sessionId, firstRequestId, list, offset, length) : Proposal.NOT_LEADER);
+        return step.end(memberRole.isLeader() ? lists.offer(request) : Proposal.NOT_LEADER);
     }
 
-    /** As {@link #offerAll}, but packs empty commands if the entry would be too long. All members must read that. */
-    public long offerPacked(
-        final long sessionId, final long firstRequestId, final DirectBuffer list, final int offset, final int length)
+    /** As {@code offer}, but packs empty commands if the entry would be too long. All members must read that. */
+    public long offerPacked(final AppendRequest untagged)
     {
         step.begin();
-        return step.end(memberRole.isLeader() ?
-            leader.offerPacked(sessionId, firstRequestId, list, offset, length) : Proposal.NOT_LEADER);
-    }
-
-    /**
-     * As {@link #offerAll}, for one or more well-formed {@link io.synod.protocol.TaggedCommand}s. If a condition fails,
-     * the requests are used up, and the result is a {@link io.synod.protocol.Rejection}. It becomes final like a
-     * sequence.
-     */
-    public long offerTagged(
-        final long sessionId, final long firstRequestId, final DirectBuffer list, final int offset, final int length)
-    {
-        step.begin();
-        return step.end(memberRole.isLeader() ?
-            tagged.offer(sessionId, firstRequestId, list, offset, length) : Proposal.NOT_LEADER);
+        return step.end(memberRole.isLeader() ? lists.offerPacked(untagged) : Proposal.NOT_LEADER);
     }
 
     /**
@@ -248,42 +233,20 @@ public final class Replica extends ReplicaPart
     }
 
     /** Uses up a session's next requests, which are refused for a cause of {@link io.synod.protocol.Rejection}. */
-    public long refuse(final long sessionId, final long firstRequestId, final int count, final int cause)
+    public long refuse(final AppendRequest request, final int cause)
     {
         step.begin();
-        return step.end(memberRole.isLeader() ?
-            tagged.refuse(sessionId, firstRequestId, count, cause) : Proposal.NOT_LEADER);
-    }
-
-    /** As {@link #offerRun}, for single {@link io.synod.protocol.TaggedCommand}s, while their conditions hold. */
-    public int offerTaggedRun(
-        final long sessionId,
-        final long firstRequestId,
-        final DirectBuffer list,
-        final int offset,
-        final int length,
-        final int maxCount)
-    {
-        step.begin();
-        return (int)step.end(memberRole.isLeader() ?
-            tagged.offerRun(sessionId, firstRequestId, list, offset, length, maxCount) : 0);
+        return step.end(memberRole.isLeader() ? lists.refuse(request, cause) : Proposal.NOT_LEADER);
     }
 
     /**
-     * As {@link #offer} for each of the first commands of a {@link io.synod.protocol.CommandList}, but only while they
-     * are new and fit into the open batch. Returns their number, which is at most {@code maxCount} and may be 0.
+     * As {@code offer} for each of a request's first commands, but only while they are new, fit into the open batch,
+     * and their conditions hold. Returns their number, which is at most {@code maxCount} and may be 0.
      */
-    public int offerRun(
-        final long sessionId,
-        final long firstRequestId,
-        final DirectBuffer list,
-        final int offset,
-        final int length,
-        final int maxCount)
+    public int offerRun(final AppendRequest request, final int maxCount)
     {
         step.begin();
-        return (int)step.end(
-            memberRole.isLeader() ? leader.offerRun(sessionId, firstRequestId, list, offset, length, maxCount) : 0);
+        return (int)step.end(memberRole.isLeader() ? lists.offerRun(request, maxCount) : 0);
     }
 
     /** Whether the leader's chain {@link SessionTable#retains} these requests. True on any other member. */
@@ -455,7 +418,7 @@ public final class Replica extends ReplicaPart
         workCount += role() == Role.FOLLOWER ? follower.fetchMissing() : 0;
         workCount += log.marks.work(space);
         workCount += log.workCopy();
-        workCount += tagged.conditions.work(memberRole.isLeader());
+        workCount += lists.conditions.work(memberRole.isLeader());
         workCount += memberRole.work(!heartbeats.isCampaignLimitReached());
         workCount += heartbeats.work();
         step.end();

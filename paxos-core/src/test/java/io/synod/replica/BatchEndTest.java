@@ -44,8 +44,7 @@ final class BatchEndTest
         "campaignSoon", "treatDemotionsAsRemovals", "timeSettled", "useGraceOf", "awaitedPeers", "pollGap",
         "substituteFor");
 
-    private static final Set<String> OFFERS =
-        Set.of("offer", "offerAll", "offerRun", "offerTagged", "offerTaggedRun", "refuse");
+    private static final Set<String> OFFERS = Set.of("offer", "offerPacked", "offerRun", "refuse");
 
     private final DirectCluster cluster = new DirectCluster(IntStream.range(0, 3)
         .mapToObj(i -> ReplicaConfig.defaults(i, Membership.ofVoters(3)))

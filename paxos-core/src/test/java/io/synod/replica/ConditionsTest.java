@@ -9,6 +9,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+import io.synod.protocol.AppendRequest;
 import io.synod.protocol.CommandList;
 import io.synod.protocol.Rejection;
 import io.synod.protocol.TaggedCommand;
@@ -45,7 +46,7 @@ class ConditionsTest
     private long offer(final long requestId, final long after)
     {
         final DirectBuffer list = unlessAnyAfter(after);
-        return leader.offerTagged(sessionId, requestId, list, 0, list.capacity());
+        return leader.offer(AppendRequest.of(sessionId, requestId, AppendRequest.TAGGED, list));
     }
 
     @Test
@@ -54,7 +55,7 @@ class ConditionsTest
         final DirectBuffer run = unlessAnyAfter(1, 2, 1, 3);
         assertEquals(1, offer(1, 0));
 
-        assertEquals(2, leader.offerTaggedRun(sessionId, 2, run, 0, run.capacity(), 10));
+        assertEquals(2, leader.offerRun(AppendRequest.of(sessionId, 2, AppendRequest.TAGGED, run), 10));
     }
 
     @Test

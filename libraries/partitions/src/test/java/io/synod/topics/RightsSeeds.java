@@ -20,6 +20,7 @@ import io.synod.catalog.Catalog;
 import io.synod.catalog.CatalogClient;
 import io.synod.catalog.CatalogLink;
 import io.synod.catalog.CatalogMachine;
+import io.synod.protocol.AppendRequest;
 import io.synod.server.LogScope;
 import io.synod.server.RightsCheck;
 import io.synod.server.Sender;
@@ -209,8 +210,8 @@ public final class RightsSeeds
         /** A state machine rejects a request by putting another in its place. */
         boolean acceptsCommand(final byte[] bytes)
         {
-            final DirectBuffer command = new UnsafeBuffer(bytes);
-            return accepts(to -> to.onAppend(1, 1, 1, command, 0, bytes.length)) && passed.contains(command);
+            final AppendRequest command = AppendRequest.of(1, 1, bytes);
+            return accepts(to -> to.onAppend(1, command)) && passed.contains(command);
         }
 
         boolean acceptsQuery(final byte[] bytes)

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import io.synod.desk.DeskConfig;
+import io.synod.protocol.AppendRequest;
 import io.synod.protocol.CommandList;
 import io.synod.protocol.Rejection;
 import io.synod.quorum.Membership;
@@ -39,7 +40,7 @@ public final class LastingOutcomesTest implements ResponseLinks, MemberServices
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long TIMEOUT_NS = 10 * SECOND_NS;
     private static final long CLIENT = 1;
-    private static final UnsafeBuffer COMMAND = new UnsafeBuffer(new byte[8]);
+    private static final byte[] COMMAND = new byte[8];
     private static final UnsafeBuffer SUBSTITUTE = new UnsafeBuffer(new byte[1]);
 
     private final DirectCluster cluster = new DirectCluster(
@@ -106,13 +107,13 @@ public final class LastingOutcomesTest implements ResponseLinks, MemberServices
 
     private void append(final long requestId)
     {
-        service.onAppend(CLIENT, session, requestId, COMMAND, 0, COMMAND.capacity());
+        service.onAppend(CLIENT, AppendRequest.of(session, requestId, COMMAND));
     }
 
     private void appendTwo(final long requestId)
     {
         final DirectBuffer list = CommandList.of(new byte[8], new byte[8]);
-        service.onAppendAtomic(CLIENT, session, requestId, list, 0, list.capacity());
+        service.onAppend(CLIENT, AppendRequest.of(session, requestId, AppendRequest.ATOMIC, list));
     }
 
     private void assertTold(final Long... outcomes)
@@ -130,7 +131,7 @@ public final class LastingOutcomesTest implements ResponseLinks, MemberServices
         isFull = true;
         append(2);
         isFull = false;
-        service.onAppendDenied(CLIENT, session, 3, 1, false, SUBSTITUTE);
+        service.onAppendDenied(CLIENT, AppendRequest.of(session, 3, COMMAND), CommandList.of(new byte[1]));
         append(4);
         assertTold(outcomes);
 
@@ -160,7 +161,7 @@ public final class LastingOutcomesTest implements ResponseLinks, MemberServices
     @Test
     void aCommandWithoutASubstituteIsRefused()
     {
-        service.onAppendDenied(CLIENT, session, 1, 1, false, null);
+        service.onAppendDenied(CLIENT, AppendRequest.of(session, 1, COMMAND), null);
         append(2);
         assertTold(Rejection.ofCause(Rejection.NOT_PERMITTED), 1L);
     }

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import io.synod.desk.DeskConfig;
 import io.synod.feed.FeedTable;
 import io.synod.feed.Selection;
+import io.synod.protocol.AppendRequest;
 import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.CommandList;
 import io.synod.protocol.Entry;
@@ -110,7 +111,7 @@ public final class PackedBatchTest implements ResponseLinks, MemberServices
     private void append()
     {
         final DirectBuffer list = commands();
-        service.onAppendAtomic(CLIENT, session, 1, list, 0, list.capacity());
+        service.onAppend(CLIENT, AppendRequest.of(session, 1, AppendRequest.ATOMIC, list));
         pass();
     }
 
@@ -188,7 +189,7 @@ public final class PackedBatchTest implements ResponseLinks, MemberServices
     void noOtherCommandJoinsTheEntry()
     {
         final DirectBuffer list = commands();
-        replica().offerPacked(session, 1, list, 0, list.capacity());
+        replica().offerPacked(AppendRequest.of(session, 1, AppendRequest.ATOMIC, list));
         replica().offer(session, COUNT + 1, new UnsafeBuffer(new byte[1]), 0, 1);
         pass();
 

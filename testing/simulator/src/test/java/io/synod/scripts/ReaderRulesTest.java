@@ -9,6 +9,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+import io.synod.protocol.AppendRequest;
 import io.synod.protocol.CommandList;
 import io.synod.protocol.Entry;
 import io.synod.protocol.Proposal;
@@ -87,7 +88,7 @@ public final class ReaderRulesTest
         TaggedCommand.putTimedTrailer(command, 1, 1, TaggedCommand.UNLESS_SUBJECT_AFTER, sequence, timeNs);
         final DirectBuffer list = CommandList.of(command.byteArray());
         requestId++;
-        return finish(() -> leader.offerTagged(sessionId, requestId, list, 0, list.capacity()));
+        return finish(() -> leader.offer(AppendRequest.of(sessionId, requestId, AppendRequest.TAGGED, list)));
     }
 
     @Test

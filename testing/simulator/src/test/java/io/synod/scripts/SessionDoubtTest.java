@@ -17,6 +17,7 @@ import io.synod.client.ClientCore;
 import io.synod.client.ClientTimes;
 import io.synod.client.MemberLinks;
 import io.synod.client.Members;
+import io.synod.protocol.AppendRequest;
 import io.synod.protocol.Ballot;
 import io.synod.simulator.mutant.TestScript;
 import io.synod.transport.client.MemberState;
@@ -53,7 +54,7 @@ public final class SessionDoubtTest
             {
                 case "memberIds" -> MEMBERS;
                 case "outbox" -> fake(RequestOutbox.class);
-                case "sendAppend" -> sent.add(args[0]);
+                case "sendAppend" -> ((AppendRequest)args[0]).count() > 1 || sent.add(((AppendRequest)args[0]).sessionId());
                 case "maxCommandLength", "maxBatchLength" -> 64;
                 default -> method.isDefault() ? InvocationHandler.invokeDefault(proxy, method, args) : true;
             }));

@@ -9,7 +9,7 @@ import io.synod.codecs.client.AppendBatchDecoder;
 import io.synod.codecs.client.AppendDecoder;
 import io.synod.codecs.client.AppendTaggedDecoder;
 import io.synod.codecs.client.AppendWideDecoder;
-import io.synod.codecs.client.BodyDecoder;
+import io.synod.protocol.AppendRequest;
 import io.synod.protocol.CommandList;
 import io.synod.protocol.TaggedCommand;
 import io.synod.support.SubjectText;
@@ -23,9 +23,6 @@ import io.synod.transport.FrameLayout;
  */
 final class AppendReader
 {
-    /** Bytes of the length field before each command of a batch. */
-    private static final int LENGTH_LENGTH = Integer.BYTES;
-
     /** No request: ids begin with 1. */
     private static final long NOTHING = 0;
 
@@ -36,11 +33,13 @@ final class AppendReader
      */
     private static final int MAX_RETAINED = 1024;
 
-    private final AppendDecoder append = new AppendDecoder();
+    /** All five messages begin with its fields. */
     private final AppendBatchDecoder batch = new AppendBatchDecoder();
-    private final AppendAtomicDecoder atomic = new AppendAtomicDecoder();
     private final AppendWideDecoder wide = new AppendWideDecoder();
     private final AppendTaggedDecoder tagged = new AppendTaggedDecoder();
+    private final AppendRequest request = new AppendRequest();
+    /** One command of {@link #request}, or its last commands. */
+    private final AppendRequest part = new AppendRequest();
     /** For each connection, the first request of a batch for which the inbox had no capacity. */
     private final Long2LongHashMap retainedRequests = new Long2LongHashMap(NOTHING);
     private final RequestInbox inbox;
@@ -67,83 +66,68 @@ final class AppendReader
         return isTaken;
     }
 
-    /** Reads one or several appends. Returns {@link FrameError#NONE} if the inbox was called. */
+    /** Reads an append. Returns {@link FrameError#NONE} if the inbox was called. */
     FrameError read(final FrameLayout frame, final long connectionId)
     {
         isTaken = true;
-        final DirectBuffer buffer = frame.buffer();
-        final int from = frame.bodyOffset();
-        if (frame.templateId() == AppendDecoder.TEMPLATE_ID)
+        final FrameError refusal = decode(frame);
+        if (refusal != FrameError.NONE)
         {
-            append.wrap(buffer, frame.blockOffset(), frame.blockLength(), frame.version());
-            final FrameError refusal = ClientRules.checkRequest(append.sessionId(), append.requestId());
-            isTaken = refusal != FrameError.NONE || inbox.onAppend(
-                connectionId, append.sessionId(), append.requestId(), buffer, from, frame.bodyLength());
             return refusal;
         }
-        if (frame.templateId() == AppendAtomicDecoder.TEMPLATE_ID)
+        final long firstId = resumeAt(connectionId);
+        if (request.oldestRequestId() == 0 ||
+            inbox.onAppendWide(connectionId, request.sessionId(), request.oldestRequestId(), request.count()))
         {
-            atomic.wrap(buffer, frame.blockOffset(), frame.blockLength(), frame.version());
-            return readAtomic(connectionId, buffer, from, frame.bodyLength());
+            isTaken = request.isAtomic() || request.count() == 1 ?
+                inbox.onAppend(connectionId, request) : takeEach(connectionId, firstId);
         }
-        // AppendWide and AppendTagged begin with the same fields.
-        batch.wrap(buffer, frame.blockOffset(), frame.blockLength(), frame.version());
-        final int count = CommandList.count(buffer, from, frame.bodyLength());
-        if (count == 0)
-        {
-            return FrameError.MALFORMED_BODY;
-        }
-        final FrameError refusal = ClientRules.checkRequest(batch.sessionId(), batch.requestId() + count - 1);
-        if (refusal != FrameError.NONE || !ClientRules.isId(batch.requestId()))
-        {
-            return refusal == FrameError.NONE ? FrameError.REQUEST_ID : refusal;
-        }
-        final long retained = retainedWithin(connectionId, count);
-        if (frame.templateId() == AppendTaggedDecoder.TEMPLATE_ID)
-        {
-            return readTagged(frame, connectionId, retained, count);
-        }
-        if (frame.templateId() == AppendWideDecoder.TEMPLATE_ID)
-        {
-            final long oldest =
-                wide.wrap(buffer, frame.blockOffset(), frame.blockLength(), frame.version()).oldestRequestId();
-            if (!ClientRules.isId(oldest) || oldest > batch.requestId())
-            {
-                return FrameError.REQUEST_ID;
-            }
-            if (!inbox.onAppendWide(connectionId, batch.sessionId(), oldest, count))
-            {
-                return FrameError.NONE;
-            }
-        }
-        isTaken = takeAll(connectionId, retained, buffer, from, from + frame.bodyLength());
         return FrameError.NONE;
     }
 
-    private FrameError readAtomic(final long connectionId, final DirectBuffer buffer, final int from, final int length)
-    {
-        final int count = CommandList.count(buffer, from, length);
-        if (count < 2)
-        {
-            return FrameError.MALFORMED_BODY;
-        }
-        final FrameError refusal = ClientRules.checkRequest(atomic.sessionId(), atomic.requestId());
-        if (refusal != FrameError.NONE || !ClientRules.isId(atomic.requestId() + count - 1))
-        {
-            return refusal == FrameError.NONE ? FrameError.REQUEST_ID : refusal;
-        }
-        isTaken = inbox.onAppendAtomic(connectionId, atomic.sessionId(), atomic.requestId(), buffer, from, length);
-        return FrameError.NONE;
-    }
-
-    private FrameError readTagged(
-        final FrameLayout frame, final long connectionId, final long retained, final int count)
+    private FrameError decode(final FrameLayout frame)
     {
         final DirectBuffer buffer = frame.buffer();
-        final int limit = frame.bodyOffset() + frame.bodyLength();
-        tagged.wrap(buffer, frame.blockOffset(), frame.blockLength(), frame.version());
+        final int templateId = frame.templateId();
+        // The body of an Append, with its length field, is a list of one command.
+        final int headLength = templateId == AppendDecoder.TEMPLATE_ID ? CommandList.HEAD_LENGTH : 0;
+        final int offset = frame.bodyOffset() - headLength;
+        final int length = frame.bodyLength() + headLength;
+        final int count = CommandList.count(buffer, offset, length);
+        final boolean isAtomic = templateId == AppendAtomicDecoder.TEMPLATE_ID;
+        if (count < (isAtomic ? 2 : 1))
+        {
+            return FrameError.MALFORMED_BODY;
+        }
+        batch.wrap(buffer, frame.blockOffset(), frame.blockLength(), frame.version());
+        request.begin(batch.sessionId(), batch.requestId(), isAtomic ? AppendRequest.ATOMIC : AppendRequest.PLAIN)
+            .commands(buffer, offset, length, count);
+        final FrameError refusal = ClientRules.checkRequest(request.sessionId(), request.firstRequestId());
+        if (refusal != FrameError.NONE || !ClientRules.isId(request.lastRequestId()))
+        {
+            return refusal == FrameError.NONE ? FrameError.REQUEST_ID : refusal;
+        }
+        return switch (templateId)
+        {
+            case AppendWideDecoder.TEMPLATE_ID -> decodeWide(frame);
+            case AppendTaggedDecoder.TEMPLATE_ID -> decodeTagged(frame);
+            default -> FrameError.NONE;
+        };
+    }
+
+    private FrameError decodeWide(final FrameLayout frame)
+    {
+        final long oldest =
+            wide.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version()).oldestRequestId();
+        request.wideAfter(oldest);
+        return ClientRules.isId(oldest) && oldest <= request.firstRequestId() ? FrameError.NONE : FrameError.REQUEST_ID;
+    }
+
+    private FrameError decodeTagged(final FrameLayout frame)
+    {
+        tagged.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final long oldest = tagged.oldestRequestId();
-        if (!ClientRules.isIdOrNone(oldest) || oldest > tagged.requestId())
+        if (!ClientRules.isIdOrNone(oldest) || oldest > request.firstRequestId())
         {
             return FrameError.REQUEST_ID;
         }
@@ -151,44 +135,10 @@ final class AppendReader
         {
             return FrameError.FLAGS;
         }
-        if (!areTagged(buffer, frame.bodyOffset(), limit))
-        {
-            return FrameError.MALFORMED_BODY;
-        }
-        if (oldest != 0 && !inbox.onAppendWide(connectionId, tagged.sessionId(), oldest, count))
-        {
-            return FrameError.NONE;
-        }
-        isTaken = tagged.isAtomic() == 0 ? takeTagged(connectionId, retained, buffer, frame.bodyOffset(), limit) :
-            inbox.onAppendTagged(
-                connectionId, tagged.sessionId(), tagged.requestId(), buffer, frame.bodyOffset(), frame.bodyLength());
-        return FrameError.NONE;
-    }
-
-    /** As {@link #takeAll}. A conflict ends a run, and another one may follow it. */
-    private boolean takeTagged(
-        final long connectionId, final long retained, final DirectBuffer buffer, final int from, final int limit)
-    {
-        final long sessionId = tagged.sessionId();
-        long nextId = Math.max(retained, tagged.requestId());
-        int at = from;
-        for (long id = tagged.requestId(); at < limit; id++)
-        {
-            final int end = at + LENGTH_LENGTH + CommandList.lengthAt(buffer, at);
-            if (id == nextId)
-            {
-                if (!inbox.onAppendTagged(connectionId, sessionId, id, buffer, at, end - at))
-                {
-                    retain(connectionId, id);
-                    return false;
-                }
-                final boolean mayRun = runInbox != null && end < limit;
-                nextId += 1 +
-                    (mayRun ? runInbox.onTaggedRun(connectionId, sessionId, id + 1, buffer, end, limit - end) : 0);
-            }
-            at = end;
-        }
-        return true;
+        final int flags = tagged.isAtomic() == 1 ? AppendRequest.TAGGED | AppendRequest.ATOMIC : AppendRequest.TAGGED;
+        request.begin(request.sessionId(), request.firstRequestId(), flags).wideAfter(oldest);
+        return areTagged(request.buffer(), request.offset(), request.offset() + request.length()) ?
+            FrameError.NONE : FrameError.MALFORMED_BODY;
     }
 
     private static boolean areTagged(final DirectBuffer buffer, final int from, final int limit)
@@ -197,7 +147,7 @@ final class AppendReader
         while (end < limit)
         {
             final int length = CommandList.lengthAt(buffer, end);
-            end += LENGTH_LENGTH + length;
+            end += CommandList.HEAD_LENGTH + length;
             if (!TaggedCommand.isWellFormed(buffer, end, length))
             {
                 return false;
@@ -213,46 +163,47 @@ final class AppendReader
     }
 
     /**
-     * Returns the id of the request at which a retried batch resumes. Returns {@link #NOTHING} if none was recorded, or
-     * if the recorded id lies beyond this batch and so belongs to another frame.
+     * Returns the id of the request at which a retried batch resumes. That is its first one if none was recorded, or if
+     * the recorded id lies outside this batch and so belongs to another frame.
      */
-    private long retainedWithin(final long connectionId, final int count)
+    private long resumeAt(final long connectionId)
     {
         final long retained = retainedRequests.isEmpty() ? NOTHING : retainedRequests.remove(connectionId);
-        return retained < batch.requestId() + count ? retained : NOTHING;
+        return Math.max(request.firstRequestId(), retained <= request.lastRequestId() ? retained : NOTHING);
     }
 
-    private boolean takeAll(
-        final long connectionId, final long retained, final DirectBuffer buffer, final int from, final int limit)
+    /** Passes on the commands from {@code firstId} on: one alone, and then as many as possible as a run. */
+    private boolean takeEach(final long connectionId, final long firstId)
     {
-        final long sessionId = batch.sessionId();
-        long requestId = batch.requestId();
-        // The requests before this one need no call.
-        long takenLimit = retained;
-        RunInbox runs = runInbox;
-        for (int at = from; at < limit; requestId++)
+        final int limit = request.offset() + request.length();
+        boolean mayRun = runInbox != null;
+        long nextId = firstId;
+        int at = request.offset();
+        for (long id = request.firstRequestId(); nextId <= request.lastRequestId(); id++)
         {
-            final int length = buffer.getInt(at, BodyDecoder.BYTE_ORDER);
-            final int offset = at + LENGTH_LENGTH;
-            at = offset + length;
-            if (requestId < takenLimit)
+            final int end = at + CommandList.HEAD_LENGTH + CommandList.lengthAt(request.buffer(), at);
+            if (id == nextId)
             {
-                continue;
+                if (!inbox.onAppend(connectionId, part(id, id, at, end)))
+                {
+                    retain(connectionId, id);
+                    return false;
+                }
+                final int taken = mayRun && end < limit ?
+                    runInbox.onAppendRun(connectionId, part(id + 1, request.lastRequestId(), end, limit)) : 0;
+                nextId += 1 + taken;
+                // What has prevented a run probably applies to the rest of the batch too, unless it was a conflict.
+                mayRun &= taken > 0 || request.isTagged();
             }
-            if (!inbox.onAppend(connectionId, sessionId, requestId, buffer, offset, length))
-            {
-                retain(connectionId, requestId);
-                return false;
-            }
-            if (runs != null && at < limit)
-            {
-                final int taken = runs.onAppendRun(connectionId, sessionId, requestId + 1, buffer, at, limit - at);
-                takenLimit = requestId + 1 + taken;
-                // What has prevented this run probably applies to the rest of the batch too.
-                runs = taken == 0 ? null : runs;
-            }
+            at = end;
         }
         return true;
+    }
+
+    private AppendRequest part(final long firstId, final long lastId, final int from, final int limit)
+    {
+        return part.begin(request.sessionId(), firstId, request.flags())
+            .commands(request.buffer(), from, limit - from, (int)(lastId + 1 - firstId));
     }
 
     private void retain(final long connectionId, final long requestId)

@@ -113,7 +113,7 @@ public final class MemberState
         return this;
     }
 
-    /** The maximum number of requests in flight with {@link RequestOutbox#sendAppendWide}; 0 if it may not be used. */
+    /** The maximum number of requests in flight while they form runs; 0 if {@link #maxInFlight} is the limit. */
     public int wideWindow()
     {
         return wideWindow;

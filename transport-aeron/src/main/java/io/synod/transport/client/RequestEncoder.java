@@ -7,11 +7,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.annotation.Internal;
 import io.synod.codecs.client.ActivateVersionsEncoder;
-import io.synod.codecs.client.AppendAtomicEncoder;
-import io.synod.codecs.client.AppendBatchEncoder;
 import io.synod.codecs.client.AppendEncoder;
 import io.synod.codecs.client.AppendTaggedEncoder;
-import io.synod.codecs.client.AppendWideEncoder;
 import io.synod.codecs.client.AskAnswersEncoder;
 import io.synod.codecs.client.AskBackupEncoder;
 import io.synod.codecs.client.AskMachineEncoder;
@@ -33,6 +30,7 @@ import io.synod.codecs.client.SubscribeEncoder;
 import io.synod.codecs.client.SubscribeFilteredEncoder;
 import io.synod.codecs.client.TakeSnapshotEncoder;
 import io.synod.codecs.client.UnsubscribeEncoder;
+import io.synod.protocol.AppendRequest;
 import io.synod.protocol.ConfigException;
 import io.synod.session.ProducerClaim;
 import io.synod.support.SubjectFilter;
@@ -54,11 +52,6 @@ public final class RequestEncoder implements RequestOutbox
     private final DisconnectEncoder disconnect = new DisconnectEncoder();
     private final KeepAliveEncoder keepAlive = new KeepAliveEncoder();
     private final OpenSessionEncoder openSession = new OpenSessionEncoder();
-    private final AppendEncoder append = new AppendEncoder();
-    private final AppendBatchEncoder appendBatch = new AppendBatchEncoder();
-    private final AppendAtomicEncoder appendAtomic = new AppendAtomicEncoder();
-    private final AppendWideEncoder appendWide = new AppendWideEncoder();
-    private final AppendTaggedEncoder appendTagged = new AppendTaggedEncoder();
     private final OpenProducerEncoder openProducer = new OpenProducerEncoder();
     private final CloseSessionEncoder closeSession = new CloseSessionEncoder();
     private final AskAnswersEncoder askAnswers = new AskAnswersEncoder();
@@ -76,6 +69,7 @@ public final class RequestEncoder implements RequestOutbox
     private final AskStartEncoder askStart = new AskStartEncoder();
     private final AssignSubscriptionEncoder assign = new AssignSubscriptionEncoder();
 
+    private final AppendWriter appends = new AppendWriter();
     private final ClientHead head;
     private final MutableDirectBuffer buffer;
 
@@ -137,70 +131,9 @@ public final class RequestEncoder implements RequestOutbox
     }
 
     @Override
-    public boolean sendAppend(
-        final long sessionId, final long requestId, final DirectBuffer command, final int offset, final int length)
+    public boolean sendAppend(final AppendRequest request)
     {
-        append.wrap(buffer, ClientHead.BLOCK)
-            .sessionId(sessionId)
-            .requestId(requestId);
-        return head.sendWithBody(AppendEncoder.TEMPLATE_ID, AppendEncoder.BLOCK_LENGTH, command, offset, length);
-    }
-
-    @Override
-    public boolean sendAppendBatch(
-        final long sessionId, final long requestId, final DirectBuffer commands, final int offset, final int length)
-    {
-        appendBatch.wrap(buffer, ClientHead.BLOCK)
-            .sessionId(sessionId)
-            .requestId(requestId);
-        return head.sendWithBody(
-            AppendBatchEncoder.TEMPLATE_ID, AppendBatchEncoder.BLOCK_LENGTH, commands, offset, length);
-    }
-
-    @Override
-    public boolean sendAppendAtomic(
-        final long sessionId, final long requestId, final DirectBuffer list, final int offset, final int length)
-    {
-        appendAtomic.wrap(buffer, ClientHead.BLOCK)
-            .sessionId(sessionId)
-            .requestId(requestId);
-        return head.sendWithBody(
-            AppendAtomicEncoder.TEMPLATE_ID, AppendAtomicEncoder.BLOCK_LENGTH, list, offset, length);
-    }
-
-    @Override
-    public boolean sendAppendWide(
-        final long sessionId,
-        final long requestId,
-        final long oldestRequestId,
-        final DirectBuffer list,
-        final int offset,
-        final int length)
-    {
-        appendWide.wrap(buffer, ClientHead.BLOCK)
-            .sessionId(sessionId)
-            .requestId(requestId)
-            .oldestRequestId(oldestRequestId);
-        return head.sendWithBody(AppendWideEncoder.TEMPLATE_ID, AppendWideEncoder.BLOCK_LENGTH, list, offset, length);
-    }
-
-    @Override
-    public boolean sendAppendTagged(
-        final long sessionId,
-        final long requestId,
-        final long oldestRequestId,
-        final boolean isAtomic,
-        final DirectBuffer list,
-        final int offset,
-        final int length)
-    {
-        appendTagged.wrap(buffer, ClientHead.BLOCK)
-            .sessionId(sessionId)
-            .requestId(requestId)
-            .oldestRequestId(oldestRequestId)
-            .isAtomic(isAtomic ? 1 : 0);
-        return head.sendWithBody(
-            AppendTaggedEncoder.TEMPLATE_ID, AppendTaggedEncoder.BLOCK_LENGTH, list, offset, length);
+        return appends.send(head, request);
     }
 
     @Override

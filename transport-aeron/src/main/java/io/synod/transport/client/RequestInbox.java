@@ -4,6 +4,7 @@ package io.synod.transport.client;
 import org.agrona.DirectBuffer;
 
 import io.synod.annotation.Internal;
+import io.synod.protocol.AppendRequest;
 import io.synod.session.ProducerClaim;
 import io.synod.support.SubjectFilter;
 
@@ -49,27 +50,18 @@ public interface RequestInbox
     void onOpenSession(long connectionId, long nonce);
 
     /**
-     * Receives a command to append. It may be empty, and is valid only during the call. The request id is at least 1.
-     * Returns false, with no effect, if there is no capacity now. The same frame must then be passed again, before any
-     * later frame of the same link.
+     * Receives one well-formed command, or several that are atomic. The request is valid only during the call. Returns
+     * false, with no effect, if there is no capacity now. The same frame must then be passed again, before any later
+     * frame of the same link.
      */
-    boolean onAppend(
-        long connectionId, long sessionId, long requestId, DirectBuffer buffer, int offset, int length);
-
-    /** As {@link #onAppend}, for a valid {@link io.synod.protocol.CommandList} of at least two commands. */
-    boolean onAppendAtomic(
-        long connectionId, long sessionId, long requestId, DirectBuffer list, int offset, int length);
+    boolean onAppend(long connectionId, AppendRequest request);
 
     /**
-     * Precedes the {@code count} commands of a {@link RequestOutbox#sendAppendWide}.
+     * Precedes the {@code count} commands of a request that has an {@link AppendRequest#oldestRequestId}.
      *
      * @return whether to pass them to {@link #onAppend}. If not, they are dropped.
      */
     boolean onAppendWide(long connectionId, long sessionId, long oldestRequestId, int count);
-
-    /** Like {@link #onAppendAtomic}, for a list of one or more valid {@link io.synod.protocol.TaggedCommand}s. */
-    boolean onAppendTagged(
-        long connectionId, long sessionId, long requestId, DirectBuffer list, int offset, int length);
 
     void onOpenProducer(long connectionId, long nonce, ProducerClaim claim);
 

@@ -4,6 +4,7 @@ package io.synod.transport.client;
 import org.agrona.DirectBuffer;
 
 import io.synod.annotation.Internal;
+import io.synod.protocol.AppendRequest;
 import io.synod.session.ProducerClaim;
 import io.synod.support.SubjectFilter;
 
@@ -32,35 +33,13 @@ public interface RequestOutbox
 
     boolean sendOpenSession(long nonce);
 
-    /** Asks to append a command, which may be empty. The request id is one above the session's previous request id. */
-    boolean sendAppend(long sessionId, long requestId, DirectBuffer buffer, int offset, int length);
-
     /**
-     * Asks to append several commands. The member's inbox gets each of them separately. The request id belongs to the
-     * first command, and the other commands get the following ids. The buffer contains each command's length as an
-     * int32 and then its bytes, without padding.
+     * Asks to append commands, which may be empty. The first request id is one above the session's previous one. Tagged
+     * commands need a leader that {@linkplain MemberState#takesSubjects takes them}, and a request with an oldest id
+     * needs a {@link MemberState#wideWindow}. The leader drops such a request if it could make the session table forget
+     * the sequence of the oldest one.
      */
-    boolean sendAppendBatch(long sessionId, long requestId, DirectBuffer buffer, int offset, int length);
-
-    /** As {@link #sendAppendBatch}, but all commands go into one entry, or none does. */
-    boolean sendAppendAtomic(long sessionId, long requestId, DirectBuffer list, int offset, int length);
-
-    /**
-     * As {@link #sendAppendBatch}, for requests beyond {@link MemberState#maxInFlight}, if the leader has a
-     * {@link MemberState#wideWindow}. It drops them if they could make it forget the sequence of the oldest request.
-     */
-    boolean sendAppendWide(
-        long sessionId, long requestId, long oldestRequestId, DirectBuffer list, int offset, int length);
-
-    /**
-     * As {@link #sendAppendBatch}, for {@link io.synod.protocol.TaggedCommand}s, if the leader
-     * {@linkplain MemberState#takesSubjects takes them}.
-     *
-     * @param oldestRequestId as for {@link #sendAppendWide}; 0 for requests within {@link MemberState#maxInFlight}.
-     */
-    boolean sendAppendTagged(
-        long sessionId, long requestId, long oldestRequestId, boolean isAtomic, DirectBuffer list, int offset,
-        int length);
+    boolean sendAppend(AppendRequest request);
 
     /** Asks for a new session under a producer's name. */
     boolean sendOpenProducer(long nonce, ProducerClaim claim);

@@ -10,6 +10,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import io.synod.protocol.AppendRequest;
 import io.synod.protocol.Entry;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -30,6 +31,7 @@ class ClientAllocationTest
     private final Adapters adapters = new Adapters(inbox);
     private final Outboxes[] outboxes = { through(term()), through(term()) };
     private final DirectBuffer[] commands = { new UnsafeBuffer(new byte[LONG_LENGTH]), term() };
+    private final AppendRequest request = new AppendRequest();
     private final AckRuns runs = ClientMessage.runs(AckRuns.MAX_RUNS);
     private final MemberState state = ClientMessage.state();
     private final Entry batch = ClientMessage.batch();
@@ -53,14 +55,19 @@ class ClientAllocationTest
     private boolean isRoundTaken(final int link)
     {
         final Outboxes to = outboxes[link];
-        return to.requests().sendAppend(ClientMessage.SESSION, 42, commands[link], 3, 300) &&
-            to.requests().sendAppend(ClientMessage.SESSION, 43, commands[link], 0, LONG_LENGTH) &&
-            to.requests().sendAppendBatch(ClientMessage.SESSION, 44, emptyCommands, 0, 2 * Integer.BYTES) &&
+        return to.requests().sendAppend(request(42, commands[link], 300, 1)) &&
+            to.requests().sendAppend(request(43, commands[link], LONG_LENGTH, 1)) &&
+            to.requests().sendAppend(request(44, emptyCommands, 2 * Integer.BYTES, 2)) &&
             to.requests().sendKeepAlive(ClientMessage.SESSION, 41) &&
             to.answers().sendAcks(runs) &&
             to.answers().sendMemberState(state) &&
             to.commands().sendCommands(3, batch, 0, batch.length()) &&
             to.commands().sendCommands(3, batch, 24, 40);
+    }
+
+    private AppendRequest request(final long requestId, final DirectBuffer list, final int length, final int count)
+    {
+        return request.begin(ClientMessage.SESSION, requestId, AppendRequest.PLAIN).commands(list, 0, length, count);
     }
 
     private long allocatedInRounds()

@@ -2,11 +2,9 @@
 package io.synod.transport.client;
 
 import java.lang.reflect.InvocationHandler;
-import java.nio.ByteOrder;
 import java.util.Map;
 
-import org.agrona.DirectBuffer;
-
+import io.synod.protocol.AppendRequest;
 import io.synod.protocol.CommandList;
 import io.synod.protocol.Entry;
 import io.synod.transport.Calls;
@@ -34,13 +32,7 @@ final class ClientLoopback
                 case "sendDisconnect" -> Calls.pass(method, Inboxes.class, inbox, ClientFrames.CONNECTION);
                 case "sendConnect" -> Calls.pass(method, Inboxes.class, inbox, ClientFrames.CONNECTION,
                     said[0], said[1], said[2], version);
-                case "sendAppendBatch" ->
-                    append(inbox, (long)said[0], (long)said[1], (DirectBuffer)said[2], (int)said[3], (int)said[4]);
-                case "sendAppendWide" -> !inbox.onAppendWide(ClientFrames.CONNECTION, (long)said[0], (long)said[2],
-                    CommandList.count((DirectBuffer)said[3], (int)said[4], (int)said[5])) ||
-                    append(inbox, (long)said[0], (long)said[1], (DirectBuffer)said[3], (int)said[4], (int)said[5]);
-                case "sendAppendTagged" -> inbox.onAppendTagged(ClientFrames.CONNECTION,
-                    (long)said[0], (long)said[1], (DirectBuffer)said[4], (int)said[5], (int)said[6]);
+                case "sendAppend" -> append(inbox, (AppendRequest)said[0]);
                 default -> Calls.pass(method, Inboxes.class, inbox, ClientFrames.CONNECTION, said);
             }),
             Calls.to(ReplyOutbox.class, answers),
@@ -50,19 +42,24 @@ final class ClientLoopback
             Calls.to(BackupOutbox.class, answers));
     }
 
-    private static boolean append(
-        final Inboxes inbox,
-        final long sessionId,
-        final long requestId,
-        final DirectBuffer buffer,
-        final int offset,
-        final int length)
+    private static boolean append(final Inboxes inbox, final AppendRequest request)
     {
-        long next = requestId;
-        for (int at = offset; at < offset + length; at += 4 + buffer.getInt(at, ByteOrder.LITTLE_ENDIAN))
+        if (request.oldestRequestId() != 0)
         {
-            inbox.onAppend(ClientFrames.CONNECTION, sessionId, next++, buffer, at + 4,
-                buffer.getInt(at, ByteOrder.LITTLE_ENDIAN));
+            inbox.onAppendWide(
+                ClientFrames.CONNECTION, request.sessionId(), request.oldestRequestId(), request.count());
+        }
+        if (request.isAtomic())
+        {
+            return inbox.onAppend(ClientFrames.CONNECTION, request);
+        }
+        int at = request.offset();
+        for (long id = request.firstRequestId(); id <= request.lastRequestId(); id++)
+        {
+            final int length = CommandList.HEAD_LENGTH + CommandList.lengthAt(request.buffer(), at);
+            inbox.onAppend(ClientFrames.CONNECTION, new AppendRequest().begin(request.sessionId(), id, request.flags())
+                .commands(request.buffer(), at, length, 1));
+            at += length;
         }
         return true;
     }

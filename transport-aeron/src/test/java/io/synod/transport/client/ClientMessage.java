@@ -8,6 +8,7 @@ import java.util.stream.LongStream;
 
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.protocol.AppendRequest;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.Entry;
@@ -116,9 +117,9 @@ enum ClientMessage
             case DISCONNECT -> to.requests().sendDisconnect();
             case KEEP_ALIVE -> to.requests().sendKeepAlive(SESSION, 41);
             case OPEN_SESSION -> to.requests().sendOpenSession(NONCE);
-            case APPEND -> to.requests().sendAppend(SESSION, 42, new UnsafeBuffer(BYTES), 2, 5);
-            case APPEND_EMPTY -> to.requests().sendAppend(SESSION, 43, new UnsafeBuffer(BYTES), 7, 0);
-            case APPEND_BATCH -> to.requests().sendAppendBatch(SESSION, 44, new UnsafeBuffer(BATCH), 1, 20);
+            case APPEND -> to.requests().sendAppend(AppendRequest.of(SESSION, 42, Arrays.copyOfRange(BYTES, 2, 7)));
+            case APPEND_EMPTY -> to.requests().sendAppend(AppendRequest.of(SESSION, 43, new byte[0]));
+            case APPEND_BATCH -> to.requests().sendAppend(threeCommands(AppendRequest.PLAIN));
             case CLOSE_SESSION -> to.requests().sendCloseSession(SESSION);
             case ASK_ANSWERS -> to.requests().sendAskAnswers(SESSION, 43);
             case ASK_MACHINE -> to.requests().sendAskMachine(NONCE, -1, new UnsafeBuffer(BYTES), 2, 5);
@@ -175,9 +176,10 @@ enum ClientMessage
         return switch (this)
         {
             case SESSION_EXPIRED -> to.answers().sendSessionExpired(SESSION, 41);
-            case APPEND_ATOMIC -> to.requests().sendAppendAtomic(SESSION, 44, new UnsafeBuffer(BATCH), 1, 20);
-            case APPEND_WIDE -> to.requests().sendAppendWide(SESSION, 44, 3, new UnsafeBuffer(BATCH), 1, 20);
-            case APPEND_TAGGED -> to.requests().sendAppendTagged(SESSION, 44, 0, true, new UnsafeBuffer(TAGGED), 0, 18);
+            case APPEND_ATOMIC -> to.requests().sendAppend(threeCommands(AppendRequest.ATOMIC));
+            case APPEND_WIDE -> to.requests().sendAppend(threeCommands(AppendRequest.PLAIN).wideAfter(3));
+            case APPEND_TAGGED -> to.requests().sendAppend(
+                AppendRequest.of(SESSION, 44, AppendRequest.TAGGED | AppendRequest.ATOMIC, new UnsafeBuffer(TAGGED)));
             case SUBSCRIBE_FILTERED ->
                 to.requests().sendSubscribeFiltered(3, 1001, SubjectFilter.of("a.1", "b.*").from(1002));
             case OPEN_PRODUCER -> to.requests().sendOpenProducer(
@@ -199,6 +201,11 @@ enum ClientMessage
     byte[] frame()
     {
         return ClientFrames.of(this::send);
+    }
+
+    private static AppendRequest threeCommands(final int flags)
+    {
+        return new AppendRequest().begin(SESSION, 44, flags).commands(new UnsafeBuffer(BATCH), 1, 20, 3);
     }
 
     private static AnswerPart part(final long source, final long requestId, final long result, final int partOffset)

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+import io.synod.protocol.AppendRequest;
 import io.synod.protocol.Ballot;
 import io.synod.transport.CallLog;
 import io.synod.transport.FrameError;
@@ -163,6 +164,11 @@ class ClientRefusalTest
                 ClientFrames.CONNECTION_OFFSET, 0));
     }
 
+    private static AppendRequest emptyCommand(final long sessionId, final long requestId)
+    {
+        return AppendRequest.of(sessionId, requestId, new byte[0]);
+    }
+
     private static List<Case> layouts()
     {
         return List.of(
@@ -189,11 +195,11 @@ class ClientRefusalTest
     {
         return List.of(
             request(FrameError.SESSION, "keeps alive below none", to -> to.sendKeepAlive(-1, 0)),
-            request(FrameError.SESSION, "appends without", to -> to.sendAppend(0, 1, NOTHING, 0, 0)),
+            request(FrameError.SESSION, "appends without", to -> to.sendAppend(emptyCommand(0, 1))),
             request(FrameError.SESSION, "closes none", to -> to.sendCloseSession(0)),
             request(FrameError.REQUEST_ID, "acked below none", to -> to.sendKeepAlive(SESSION, -1)),
-            request(FrameError.REQUEST_ID, "appends none", to -> to.sendAppend(SESSION, 0, NOTHING, 0, 0)),
-            request(FrameError.REQUEST_ID, "appends past the last", to -> to.sendAppend(SESSION, ABOVE, NOTHING, 0, 0)),
+            request(FrameError.REQUEST_ID, "appends none", to -> to.sendAppend(emptyCommand(SESSION, 0))),
+            request(FrameError.REQUEST_ID, "appends past the last", to -> to.sendAppend(emptyCommand(SESSION, ABOVE))),
             withInt(FrameError.MALFORMED_BODY, "a command longer than its batch", ClientMessage.APPEND_BATCH, 73, 4),
             request(FrameError.SUBSCRIPTION, "subscribes none", to -> to.sendSubscribe(0, 1)),
             request(FrameError.SUBSCRIPTION, "credit for none", to -> to.sendCredit(0, 1)),

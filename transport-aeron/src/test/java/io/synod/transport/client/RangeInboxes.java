@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.client;
 
-import java.nio.ByteOrder;
-
 import org.agrona.DirectBuffer;
 
+import io.synod.protocol.AppendRequest;
+import io.synod.protocol.CommandList;
 import io.synod.session.ProducerClaim;
 import io.synod.session.ProducerState;
 import io.synod.support.SubjectFilter;
@@ -100,18 +100,19 @@ final class RangeInboxes implements Inboxes
     }
 
     @Override
-    public boolean onAppend(
-        final long connectionId,
-        final long sessionId,
-        final long requestId,
-        final DirectBuffer buffer,
-        final int offset,
-        final int length)
+    public boolean onAppend(final long connectionId, final AppendRequest request)
     {
+        final DirectBuffer list = request.buffer();
+        final int offset = request.offset();
         from(connectionId);
-        isId(sessionId);
-        isId(requestId);
-        isPiece(buffer, offset, length);
+        isId(request.sessionId());
+        isId(request.firstRequestId());
+        isId(request.lastRequestId());
+        isPiece(list, offset, request.length());
+        that(request.count() == 1 || request.count() > 1 && request.isAtomic());
+        that(request.count() == CommandList.count(list, offset, request.length()));
+        that(!request.isTagged() ||
+            list.getInt(offset) >= 10 + (list.getByte(offset + 3 + list.getInt(offset)) & 0xff));
         return true;
     }
 
@@ -127,53 +128,11 @@ final class RangeInboxes implements Inboxes
     }
 
     @Override
-    public boolean onAppendTagged(
-        final long connectionId,
-        final long sessionId,
-        final long requestId,
-        final DirectBuffer list,
-        final int offset,
-        final int length)
-    {
-        from(connectionId);
-        isId(sessionId);
-        isId(requestId);
-        isPiece(list, offset, length);
-        that(list.getInt(offset) >= 10 + (list.getByte(offset + 3 + list.getInt(offset)) & 0xff));
-        return true;
-    }
-
-    @Override
     public void onSubscribeFiltered(
         final long connectionId, final long subscriptionId, final long fromSequence, final SubjectFilter filter)
     {
         onSubscribe(connectionId, subscriptionId, fromSequence);
         isId(filter.fromSequence());
-    }
-
-    @Override
-    public boolean onAppendAtomic(
-        final long connectionId,
-        final long sessionId,
-        final long requestId,
-        final DirectBuffer list,
-        final int offset,
-        final int length)
-    {
-        from(connectionId);
-        isId(sessionId);
-        isId(requestId);
-        isPiece(list, offset, length);
-        int count = 0;
-        for (int at = offset; at < offset + length; count++)
-        {
-            final int commandLength = list.getInt(at, ByteOrder.LITTLE_ENDIAN);
-            that(commandLength >= 0 && commandLength <= offset + length - at - Integer.BYTES);
-            at += Integer.BYTES + commandLength;
-        }
-        that(count >= 2);
-        isId(requestId + count - 1);
-        return true;
     }
 
     @Override

@@ -2,6 +2,7 @@
 package io.synod.transport.client;
 
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 
 import org.agrona.concurrent.UnsafeBuffer;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+import io.synod.protocol.AppendRequest;
 import io.synod.transport.CallLog;
 import io.synod.transport.FrameError;
 import io.synod.transport.Frames;
@@ -128,7 +130,10 @@ class RequestAdapterTest
 
     private static String append(final long requestId, final String bytes)
     {
-        return "onAppend" + List.of(ClientFrames.CONNECTION, ClientMessage.SESSION, requestId, bytes);
+        final CallLog<Inboxes> expected = new CallLog<>(Inboxes.class);
+        expected.inbox().onAppend(ClientFrames.CONNECTION,
+            AppendRequest.of(ClientMessage.SESSION, requestId, HexFormat.of().parseHex(bytes)));
+        return expected.calls().get(0);
     }
 
     @ParameterizedTest

@@ -78,7 +78,7 @@ final class ClientRulesMutantTest
         Mutant.of("A substitute joins the run of the command before it", REFUSAL, "session/SessionTable.java",
             "BatchDescriptor.substitution(body, at) == cause", "true"),
         Mutant.of("A refused atomic append stores its other commands", REFUSAL, APPENDS,
-            "substitute == null || count > 1", "substitute == null"),
+            "substitute == null || request.count() > 1", "substitute == null"),
         Mutant.of("Refusals are recorded while a member is older", REFUSAL, APPENDS,
             " && services.allowsRefusals()", ""),
         Mutant.of("Expired sessions are kept for ever", "protocol.md, expired sessions", "session/SessionTable.java",

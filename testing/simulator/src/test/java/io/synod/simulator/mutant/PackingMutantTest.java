@@ -19,8 +19,8 @@ class PackingMutantTest
         Mutant.of("No batch is packed", RULE, "server/ClientAppends.java", "services.allowsPacking()", "false"),
         Mutant.of("A batch is packed while a member is older", RULE, "server/ClientAppends.java",
             " && services.allowsPacking()", ""),
-        Mutant.of("Other commands join a packed batch", RULE, "replica/Leader.java",
-            "closeBatch(); // A packed batch", "//"),
+        Mutant.of("Other commands join a packed batch", RULE, "replica/ListOffers.java",
+            "leader.closeBatch(); // A packed batch", "//"),
         Mutant.of("A shared header counts as one request", RULE, "session/SessionTable.java",
             "count += BatchDescriptor.commandsAt(body, at);", "count++;"),
         Mutant.of("An older client gets a packed batch", RULE, "feed/FeedCursor.java", "rewriter.unpack(into);", ""));

@@ -56,9 +56,9 @@ final class ProducerMutants
         Mutant.of("An atomic append is sent as single commands", "I23", "client/RequestWindow.java",
             "        atomicSizes.put(firstId, count);\n",
             ""),
-        Mutant.of("A resent atomic append is treated as a new one", "I12", LEADER,
-            "        if (first != 0)\n",
-            "        if (first < 0)\n"));
+        Mutant.of("A resent atomic append is treated as a new one", "I12", "replica/ListOffers.java",
+            "if (proposer.lookUp(sessionId, firstRequestId) != 0)",
+            "if (request.isTagged() && proposer.lookUp(sessionId, firstRequestId) != 0)"));
 
     private ProducerMutants()
     {

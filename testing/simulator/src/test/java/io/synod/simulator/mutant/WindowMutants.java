@@ -12,7 +12,7 @@ final class WindowMutants
         Mutant.of("The leader admits a wide request that displaces an open one", RULE, "server/ClientAppends.java",
             "if (replica.retains(sessionId, oldestRequestId, count))", "if (true)"),
         Mutant.of("A wide request does not say so", RULE, "client/RequestSender.java",
-            "sessionBase, oldest - sessionBase,", "sessionBase, nextToSend - sessionBase,"),
+            "isWide ? oldest - sessionBase", "isWide ? nextToSend - sessionBase"),
         Mutant.of("A snapshot has only the last requests of a session", RULE, "session/SessionsCopy.java",
             "return table.runsAt(bucket).firstRequestId() <=", "return Long.MAX_VALUE <="),
         Mutant.of("A run continues across other sessions' commands", RULE, "session/SequenceRuns.java",
