@@ -40,7 +40,7 @@ public final class PositionSaver
     {
         refusal = 0;
         core.admin().ask(AdminRequests.LEADER, core.times.retryIntervalNs(),
-            (leader, nonce) -> leader.sendSavePosition(nonce, name, nextSequence, filterId),
+            (leader, nonce) -> isWaiting() && leader.sendSavePosition(nonce, name, nextSequence, filterId),
             Positioned.class, this::onReply);
     }
 

@@ -102,6 +102,22 @@ final class ClientCoreTest
         core.onSessionOpened(0, nonce, sessionId);
     }
 
+    @Test
+    void failsWhileMostMembersOrTheLeaderAreOutdated()
+    {
+        core.onOutdatedMember(0);
+        assertEquals(Appender.NOT_CONNECTED, core.offer(COMMAND, 0, 8), "the other member may lead");
+
+        core.onOutdatedMember(1);
+        assertEquals(Appender.UNSUPPORTED, core.offer(COMMAND, 0, 8));
+
+        core.onMemberState(1, new MemberState().leader(Ballot.pack(1, 0), false).limits(1, 64, 4).log(1, 0, false));
+        assertEquals(Appender.UNSUPPORTED, core.offer(COMMAND, 0, 8), "an upgraded member follows an outdated one");
+
+        open(NONCE, 7);
+        assertEquals(1, core.offer(COMMAND, 0, 8));
+    }
+
     private static AckRuns acks(final long sessionId, final long requestId, final long sequence, final int count)
     {
         final AckRuns runs = new AckRuns().start(sessionId, 1);

@@ -40,6 +40,17 @@ final class DiagnosisTest
     }
 
     @Test
+    void namesAnOutdatedMemberAndTheWayToUpgradeIt()
+    {
+        final List<Answer> answers =
+            List.of(healthy().get(0), healthy().get(1), new Answer(address(2), Reach.OUTDATED, null));
+
+        final String symptoms = Diagnosis.of(answers, answers, Probes.NONE).toString();
+
+        assertTrue(symptoms.matches(".*member 2 at .* before 1.1.0.*upgrade all members to 1.1.0.*"), symptoms);
+    }
+
+    @Test
     void aClusterThatServesTheNetworkWithoutCredentialsIsHealthyOnlyIfAMemberHadToBeToldSo()
     {
         final List<Answer> answers = healthy().stream().map(answer ->

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.server;
 
+import java.util.ArrayList;
 import java.util.List;
 
 import org.agrona.concurrent.UnsafeBuffer;
@@ -19,6 +20,7 @@ import io.synod.transport.client.MemberStatus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A service over a replica that leads alone: no threads, no sockets, the clock of the test. */
@@ -38,7 +40,7 @@ final class ClientServiceTest
     private final Told told = new Told();
     private final Told toldOthers = new Told();
     private final Wires wires = new Wires(client -> client == CLIENT ? told : toldOthers);
-    /** Long answers that a client could not take. */
+    private final List<String> logged = new ArrayList<>();
     private ClientService service;
 
     /** What the service says to the member. */
@@ -54,6 +56,12 @@ final class ClientServiceTest
         public long sessionOwner()
         {
             return OWNER;
+        }
+
+        @Override
+        public void onRefused(final String line)
+        {
+            logged.add(line);
         }
     }
 
@@ -91,6 +99,24 @@ final class ClientServiceTest
     private boolean result(final long session, final long requestId, final int length)
     {
         return service.machineAnswers().onResult(session, requestId, requestId, ANSWER, 0, length);
+    }
+
+    @Test
+    void anOutdatedClientIsRefusedAndNamedOnceInTenSeconds()
+    {
+        for (int i = 0; i < 9; i++)
+        {
+            service.onConnect(CLIENT + 1, 3, 4, "aeron:udp?endpoint=10.0.0.3:9", ClientVersions.OLDEST - 1);
+            service.onOpenSession(CLIENT + 1, 1);
+            pass(SECOND_NS);
+        }
+
+        final String client = "a client at 10.0.0.3:9, which runs a release before 1.1.0";
+        assertEquals(List.of("refused " + client + ": upgrade it to 1.1.0 or later"), logged);
+        assertEquals(0, replica.sessions().openSessions());
+        assertTrue(toldOthers.words.get(0).startsWith("state"), "it may ask for the status, which has the alarm");
+        assertEquals(client, wires.nodeClients.outdated.recentRefusal(cluster.nowNs()));
+        assertNull(wires.nodeClients.outdated.recentRefusal(cluster.nowNs() + 60 * SECOND_NS));
     }
 
     /** A closed session has no owner, and the state machine may not yet have answered its last command. */
@@ -211,7 +237,7 @@ final class ClientServiceTest
         assertTrue(append(session, MAX_IN_FLIGHT + 2), "it would come again for ever, and nothing behind it");
         pass(SECOND_NS / 10);
 
-        assertEquals("closed " + session, told.last("closed"));
+        assertEquals("expired " + session + " after 1", told.last("expired"));
     }
 
     @Test
@@ -438,7 +464,7 @@ final class ClientServiceTest
         service.onKeepAlive(CLIENT, session, 0);
         pass(SECOND_NS / 10);
 
-        assertEquals("closed " + session, told.last("closed"));
+        assertEquals("expired " + session + " after 0", told.last("expired"));
     }
 
     @Test

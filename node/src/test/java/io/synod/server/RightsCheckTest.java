@@ -151,7 +151,7 @@ final class RightsCheckTest
         final LogScope log = LogScope.named("billing/eu");
 
         assertEquals(needing(Right.APPEND), allowed(log, "append", "billing/"));
-        assertEquals(List.of("", "", ""), prefixes);
+        assertEquals(List.of(""), prefixes);
         assertEquals(needing(Right.READ), allowed(log, "read", "billing/"));
         assertEquals(needing(null, "onTakeSnapshot", "onAssignSubscription", "onActivateVersions", "onSkip"),
             allowed(log, "administer", "billing/"));
@@ -170,7 +170,7 @@ final class RightsCheckTest
         for (final LogScope scope : List.of(LogScope.DEFAULT, LogScope.CATALOG, LogScope.named("any")))
         {
             assertEquals(NEEDED.keySet(), allowed(scope, ALL, Party.ALL_LOGS), scope::toString);
-            assertEquals(List.of("", "", "", ""), prefixes);
+            assertEquals(List.of("", ""), prefixes);
         }
     }
 
@@ -178,7 +178,7 @@ final class RightsCheckTest
     void theCatalogServesAPrefixOnlyThroughItsStateMachine() throws Exception
     {
         assertEquals(needing(Right.APPEND, "onAskMachine"), allowed(LogScope.CATALOG, ALL, "billing/"));
-        assertEquals(List.of("billing/", "billing/", "billing/", "billing/"), prefixes);
+        assertEquals(List.of("billing/", "billing/"), prefixes);
         assertEquals(needing(Right.APPEND, "onAskMachine"), allowed(LogScope.CATALOG, "read", "billing/"));
     }
 
