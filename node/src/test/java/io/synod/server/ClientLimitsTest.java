@@ -64,7 +64,8 @@ final class ClientLimitsTest
         private boolean append(final int length)
         {
             sender = name;
-            final boolean isTaken = service.onAppend(connectionId, AppendRequest.of(session, taken + 1, new byte[length]));
+            final boolean isTaken =
+                service.onAppend(connectionId, AppendRequest.of(session, taken + 1, new byte[length]));
             taken += isTaken ? 1 : 0;
             return isTaken;
         }

@@ -80,7 +80,8 @@ final class NamedLogServiceTest
         {
             for (long requestId = first; requestId <= last; requestId++)
             {
-                assertTrue(service.onAppend(1, AppendRequest.of(session, requestId, new byte[8])), "the frame leaves its stream");
+                assertTrue(service.onAppend(1, AppendRequest.of(session, requestId, new byte[8])),
+                "the frame leaves its stream");
             }
         }
 

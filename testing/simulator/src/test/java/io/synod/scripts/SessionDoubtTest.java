@@ -54,7 +54,8 @@ public final class SessionDoubtTest
             {
                 case "memberIds" -> MEMBERS;
                 case "outbox" -> fake(RequestOutbox.class);
-                case "sendAppend" -> ((AppendRequest)args[0]).count() > 1 || sent.add(((AppendRequest)args[0]).sessionId());
+                case "sendAppend" ->
+                    ((AppendRequest)args[0]).count() > 1 || sent.add(((AppendRequest)args[0]).sessionId());
                 case "maxCommandLength", "maxBatchLength" -> 64;
                 default -> method.isDefault() ? InvocationHandler.invokeDefault(proxy, method, args) : true;
             }));
