@@ -22,27 +22,21 @@ import io.synod.role.KnownVotes;
 @Internal
 public final class HistoryCheck extends ReplicaPart implements HistoryInbox
 {
-    /** How long the first peers that report wait for the others, one of which may be the only one that knows. */
-    static final long HOLD_NS = 250_000_000L;
-
     private static final int QUERIES_PER_HEARTBEAT = 4;
-    private static final long NOT_YET = Long.MAX_VALUE;
 
     private final HistoryOutbox history;
     private final KnownVotes known;
     private final OwnVotes own;
     private final CheckedInbox inbox;
+    private final StartupHold hold = new StartupHold();
     private final Entry header = new Entry();
-    /** The peers whose reports have agreed with the journal. This and the next three fields are {@link MemberSet}s. */
+    /** The peers whose reports have agreed with the journal. This and the next two fields are {@link MemberSet}s. */
     private long agreeing;
     private long differing;
-    /** The peers that have sent a report. */
-    private long answered;
+    /** The peers to query. */
     private long due;
     private long nonce;
     private long nextQueryNs = Long.MIN_VALUE;
-    private long holdEndNs = NOT_YET;
-    private boolean isHolding;
     private boolean isStopped;
     /** The highest ballot at which a leader is known to have been elected. */
     private long leaderBallot;
@@ -69,7 +63,10 @@ public final class HistoryCheck extends ReplicaPart implements HistoryInbox
         own = new OwnVotes(this, history, recorded);
         inbox = new CheckedInbox(this, replica.inbox());
         agreeing = isNew ? ~MemberSet.EMPTY : MemberSet.EMPTY;
-        isHolding = !isNew;
+        if (!isNew)
+        {
+            hold.begin();
+        }
         leaderBallot = log.acceptor.chainBallot();
     }
 
@@ -92,14 +89,10 @@ public final class HistoryCheck extends ReplicaPart implements HistoryInbox
         {
             return 0;
         }
-        if (isHolding && (answered | due) != MemberSet.EMPTY)
+        if (hold.onTime(step.nowNs(), due))
         {
-            holdEndNs = Math.min(holdEndNs, step.nowNs() + HOLD_NS);
-            if (step.nowNs() >= holdEndNs)
-            {
-                endHold();
-                return 1;
-            }
+            onHoldEnded();
+            return 1;
         }
         return own.work() + (due == MemberSet.EMPTY || step.nowNs() < nextQueryNs ? 0 : sendQueries());
     }
@@ -107,9 +100,7 @@ public final class HistoryCheck extends ReplicaPart implements HistoryInbox
     /** See {@link Replica#restNs}. */
     public long restNs()
     {
-        final boolean canEndHold = isHolding && holdEndNs != NOT_YET && answered != MemberSet.EMPTY;
-        final long holdNs = canEndHold ? holdEndNs - step.nowNs() : Replica.UNTIL_WOKEN;
-        return due != MemberSet.EMPTY ? 0 : Math.max(0, Math.min(holdNs, own.restNs()));
+        return due != MemberSet.EMPTY ? 0 : Math.max(0, Math.min(hold.restNs(step.nowNs()), own.restNs()));
     }
 
     /** Marks the latest decisions in the journal, so that the next start compares them too. Ends all input. */
@@ -149,24 +140,14 @@ public final class HistoryCheck extends ReplicaPart implements HistoryInbox
         if ((isUnchecked || isUncompared(from)) && MemberSet.contains(membership.peersOf(memberId), from))
         {
             due = MemberSet.with(due, from);
-            return !isUnchecked && !isHolding && !isStopped;
+            return !isUnchecked && !hold.isOn() && !isStopped;
         }
-        return !isHolding && !isStopped;
+        return !hold.isOn() && !isStopped;
     }
 
-    private void onAnswered(final int from)
+    private void onHoldEnded()
     {
-        answered = MemberSet.with(answered, from);
-        if (isHolding && (MemberSet.without(membership.get().members(), memberId) & ~answered) == MemberSet.EMPTY)
-        {
-            endHold();
-        }
-    }
-
-    private void endHold()
-    {
-        isHolding = false;
-        inbox.passHeartbeats(answered & ~differing);
+        inbox.passHeartbeats(hold.reported() & ~differing);
     }
 
     Votes votesOf(final int peer)
@@ -226,7 +207,7 @@ public final class HistoryCheck extends ReplicaPart implements HistoryInbox
             history.sendHistoryReport(from, queryNonce, votesOf(from).copy(), slot,
                 isKnown ? header.originBallot() : Ballot.NONE, isKnown ? header.checksum() : 0);
             // The peer's replica runs, but may be asleep: do not wait for its next heartbeat.
-            due |= MemberSet.of(from) & ~agreeing & ~answered;
+            due |= MemberSet.of(from) & ~agreeing & ~hold.reported();
         }
     }
 
@@ -249,8 +230,11 @@ public final class HistoryCheck extends ReplicaPart implements HistoryInbox
         {
             onAgreed(from);
         }
-        onAnswered(from);
-        inbox.passHeartbeats(isHolding ? MemberSet.EMPTY : agreeing & MemberSet.of(from));
+        if (hold.onReport(from, MemberSet.without(membership.get().members(), memberId)))
+        {
+            onHoldEnded();
+        }
+        inbox.passHeartbeats(hold.isOn() ? MemberSet.EMPTY : agreeing & MemberSet.of(from));
     }
 
     private void onAgreed(final int from)
@@ -266,7 +250,7 @@ public final class HistoryCheck extends ReplicaPart implements HistoryInbox
         history.sendDiverged(from, slot);
         onDiverged(from, slot);
         // During the hold, a peer that agrees may still answer. The next message of this peer repeats the query.
-        final boolean isLeftBehind = isLater && !isHolding && !isMajority(MemberSet.with(agreeing, memberId));
+        final boolean isLeftBehind = isLater && !hold.isOn() && !isMajority(MemberSet.with(agreeing, memberId));
         if (isLeftBehind || isUncompared(from))
         {
             throw diverged(slot, "member " + from + " has");

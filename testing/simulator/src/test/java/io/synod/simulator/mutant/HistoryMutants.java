@@ -7,6 +7,7 @@ import java.util.List;
 final class HistoryMutants
 {
     private static final String CHECK = "replica/HistoryCheck.java";
+    private static final String HOLD = "replica/StartupHold.java";
     private static final String INBOX = "replica/CheckedInbox.java";
     private static final String OWN = "replica/OwnVotes.java";
     private static final String RECORDED = "member/peers/RecordedJournal.java";
@@ -30,8 +31,8 @@ final class HistoryMutants
         Mutant.of("A member ignores its own record", "14.2", CHECK, "checkHolds(recorded.copy(), memberId);", ""),
         Mutant.of("A lost chain goes unnoticed", "14.2", CHECK, "votes.chainBallot() > chainBallot ||", ""),
         Mutant.of("Messages pass before the peer's report", "14.3", CHECK, "return !isUnchecked && ", "return "),
-        Mutant.of("The first report ends the wait", "14.3", CHECK, "isHolding = !isNew;", ""),
-        Mutant.of("A peer that is down is waited for forever", "14.3", CHECK, "step.nowNs() >= holdEndNs", "false"),
+        Mutant.of("The first report ends the wait", "14.3", CHECK, "hold.begin();", ""),
+        Mutant.of("A peer that is down is waited for forever", "14.3", HOLD, "nowNs >= endNs", "false"),
         Mutant.of("A report for an earlier start counts", "14.3", CHECK, " || queryNonce != nonce", ""),
         Mutant.of("A heartbeat that has waited is dropped", "14.3", INBOX, "onHeartbeat(peer, waiting[peer]);", ""),
         Mutant.of("Only the higher decided slot is compared", "14.4", CHECK,
