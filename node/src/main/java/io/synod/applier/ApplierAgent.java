@@ -271,6 +271,10 @@ public final class ApplierAgent implements Agent
         }
     }
 
+    /**
+     * After a short command, this syncs a file on the replica thread. That happens once, just before this log's replica
+     * stops, and must come first: without the file, a restart would run the command again.
+     */
     private void recordFailure(final StateMachineFault fault)
     {
         try

@@ -242,7 +242,7 @@ public final class LogSurvey implements Runnable
         {
             return new LogNote(LogNote.Kind.STUCK, name, stall, 0);
         }
-        if (log.control().isSealed)
+        if (log.control().hold().isSealed())
         {
             return new LogNote(LogNote.Kind.ALARM, name, "it accepts no commands, because 'synod topic compact' has " +
                 "sealed it: if that command is not running, repeat it, or run it with --cancel", 0);

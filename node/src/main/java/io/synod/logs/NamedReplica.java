@@ -134,7 +134,7 @@ public final class NamedReplica
             context.clock());
         final MemberHost assembled = new MemberHost(config, journal, metrics, control, wiring,
             new MemberHost.Application(machine, trial, context.heap(), replica, applier),
-            context.probes().apply(config));
+            context.ports().apply(config));
         member = assembled.member();
         duty = assembled.duty();
         syncer.start(assembled.newSyncer());

@@ -7,7 +7,7 @@ import java.util.function.Function;
 import io.synod.applier.DivergenceReports;
 import io.synod.applier.HeapBudget;
 import io.synod.clock.ClusterClock;
-import io.synod.member.MemberProbe;
+import io.synod.member.MemberPorts;
 import io.synod.member.clients.NodeStreams;
 import io.synod.member.config.MemberConfig;
 import io.synod.member.peers.PeerGate;
@@ -31,6 +31,6 @@ public record NodeContext(
     Consumer<Throwable> nodeFaults,
     PeerGate gate,
     ClusterClock clock,
-    Function<MemberConfig, MemberProbe> probes)
+    Function<MemberConfig, MemberPorts> ports)
 {
 }

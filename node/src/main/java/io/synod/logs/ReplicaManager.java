@@ -33,7 +33,6 @@ import io.synod.member.membership.MemberControl;
 import io.synod.member.metrics.MemberMetrics;
 import io.synod.member.metrics.Metric;
 import io.synod.protocol.Ballot;
-import io.synod.spi.Seal;
 import io.synod.transport.aeron.Sleeper;
 import io.synod.transport.client.NamedLogsStatus;
 
@@ -127,7 +126,7 @@ public final class ReplicaManager
             threads.reserves = environment.newReserves(
                 root, NamedConfig.journal(node.journal(), node.replica().limits(), LogPlan.CATALOG).segmentLength());
             threads.writeAhead = directories.openWriteAhead(node, threads.reserves);
-            nodesControl().freeSpace = this::freeSpaceForFile;
+            nodesControl().freeSpaceWith(this::freeSpaceForFile);
             final Set<Integer> present = Set.copyOf(directories.allIds());
             context.gate().records().forgetJournals(id -> !present.contains(id));
             for (final int id : directories.ids())
@@ -148,8 +147,13 @@ public final class ReplicaManager
     {
         try
         {
-            startReplica(directories.read(id), () -> logs.get(id).control().mayBeObsolete =
-                id != LogPlan.CATALOG);
+            startReplica(directories.read(id), () ->
+            {
+                if (id != LogPlan.CATALOG)
+                {
+                    logs.get(id).control().hold().awaitConfirmation();
+                }
+            });
         }
         catch (final IOException | StorageFault | IllegalArgumentException ex)
         {
@@ -238,7 +242,7 @@ public final class ReplicaManager
     {
         final Function<NamedReplica, ReplicatedStateMachine> factory = Objects.requireNonNull(machines, "not started");
         final NamedReplica log = new NamedReplica(plan, context, threads, router);
-        log.control().freeSpace = this::freeSpaceForFile;
+        log.control().freeSpaceWith(this::freeSpaceForFile);
         logs.put(plan.id(), log);
         countReplicas();
         threads.disk.execute(() ->
@@ -247,7 +251,7 @@ public final class ReplicaManager
             try
             {
                 preparation.run();
-                log.control().isSealed = Seal.isOn(plan.options(), plan.id());
+                log.control().hold().onOptions(plan.options(), plan.id());
                 final ReplicatedStateMachine machine = factory.apply(log);
                 log.open(NamedConfig.of(context.node(), plan, log.keepsCommands(), directories.of(plan.id())), machine);
                 log.member().use(NamedConfig.live(options, plan, log.keepsCommands()));
@@ -274,7 +278,7 @@ public final class ReplicaManager
                 log.alter(newOptions, options);
                 freeSpaceForFile();
                 directories.write(log.plan());
-                log.control().isSealed = Seal.isOn(newOptions, log.plan().id());
+                log.control().hold().onOptions(newOptions, log.plan().id());
             }
             catch (final IOException | StorageFault ex)
             {

@@ -2,9 +2,11 @@
 package io.synod.member;
 
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.NanoClock;
 
 import io.synod.applier.GuardedLimit;
 import io.synod.member.clients.AeronResponseLinks;
+import io.synod.member.membership.CommandHold;
 import io.synod.member.membership.MemberControl;
 import io.synod.member.peers.FeatureLevel;
 import io.synod.protocol.Proposal;
@@ -23,7 +25,8 @@ import io.synod.transport.client.SnapshotAnswer;
 /** Routes what {@link ClientService} needs from its member to the component that has it. */
 final class ClientCallbacks implements MemberServices
 {
-    private final Member member;
+    private final MemberControl control;
+    private final NanoClock clock;
     private final AeronResponseLinks links;
     private final FeatureLevel level;
     private final GuardedLimit limit;
@@ -32,10 +35,11 @@ final class ClientCallbacks implements MemberServices
 
     ClientCallbacks(final Member member, final GuardedLimit limit)
     {
-        this.member = member;
+        control = member.control();
+        clock = member.config().environment();
         this.limit = limit;
-        links = member.links;
-        level = member.wiring.gate().records().level();
+        links = member.links();
+        level = member.wiring().level();
     }
 
     /** Call this before the first step. The parts exist only after the service, which needs these callbacks. */
@@ -78,7 +82,7 @@ final class ClientCallbacks implements MemberServices
     @Override
     public void onRefused(final String line)
     {
-        links.audit.refusals.write(line, member.config.environment().nanoTime());
+        links.audit.refusals.write(line, clock.nanoTime());
     }
 
     @Override
@@ -132,18 +136,18 @@ final class ClientCallbacks implements MemberServices
     @Override
     public boolean checkHoldsCommand()
     {
-        final MemberControl control = member.control();
-        if (control.mayBeObsolete)
+        final CommandHold hold = control.hold();
+        if (hold.awaitsConfirmation())
         {
-            control.onHeard(status.heard(), parts.current().get().members());
+            hold.onHeard(status.heard(), parts.current().get().members());
         }
-        return parts.replica().role() == Role.LEADER && control.holdsCommands() || parts.machine().checkHoldsCommand();
+        return parts.replica().role() == Role.LEADER && hold.holdsCommands() || parts.machine().checkHoldsCommand();
     }
 
     @Override
     public SkipStatus skip(final SkipRequest request)
     {
-        return member.control().skips.apply(request);
+        return control.skip(request);
     }
 
     @Override

@@ -5,7 +5,11 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
 import io.synod.journal.DamagedRecords;
+import io.synod.journal.MappedJournal;
+import io.synod.member.config.MemberConfig;
+import io.synod.member.metrics.MemberMetrics;
 import io.synod.member.metrics.Metric;
+import io.synod.member.storage.MemberSnapshots;
 import io.synod.replica.Replica;
 import io.synod.retention.RetentionManager;
 import io.synod.snapshot.SnapshotDamage;
@@ -27,7 +31,10 @@ final class DamageReport
     /** Stands for this class in requests for a snapshot. No client has this connection id. */
     private static final long NO_CONNECTION = -1;
 
-    private final Member member;
+    private final MemberConfig config;
+    private final MappedJournal journal;
+    private final MemberMetrics metrics;
+    private final MemberSnapshots snapshots;
     private final DamagedRecords records;
     private final SnapshotStore store;
     private final RetentionManager retention;
@@ -52,12 +59,15 @@ final class DamageReport
     /** {@code wakeReaders} wakes the threads that may be waiting for a damaged entry. */
     DamageReport(final Member member, final RetentionManager retention, final Runnable wakeReaders)
     {
-        this.member = member;
+        config = member.config();
+        journal = member.journal();
+        metrics = member.metrics();
+        snapshots = member.snapshots();
         this.retention = retention;
         this.wakeReaders = wakeReaders;
-        records = member.journal.repairs();
-        store = member.snapshots.store;
-        foundAtStartup = member.journal.faultyCount();
+        records = journal.repairs();
+        store = snapshots.store;
+        foundAtStartup = journal.faultyCount();
     }
 
     void work(final long nowNs)
@@ -87,7 +97,7 @@ final class DamageReport
             return isSnapshotDue ? UPDATE_NS : Replica.UNTIL_WOKEN;
         }
         // Once all is repaired, only the end of the alarm is left.
-        return member.metrics.get(Metric.UNREPAIRED_DAMAGE) > 0 ? RETRY_NS :
+        return metrics.get(Metric.UNREPAIRED_DAMAGE) > 0 ? RETRY_NS :
             Math.max(UPDATE_NS, foundNs + SUSPECT_NS - updatedNs);
     }
 
@@ -122,19 +132,19 @@ final class DamageReport
     {
         if (!file.equals(lastFile) || nowNs - foundNs >= RETRY_NS)
         {
-            member.snapshots.reports.accept(new IOException(member.config.directory().resolve(file) +
+            snapshots.reports.accept(new IOException(config.directory().resolve(file) +
                 " has changed on disk since it was written. Run 'synod doctor', and check the disk"));
         }
         lastFile = file;
         foundNs = nowNs;
-        member.metrics.set(Metric.DAMAGE_FOUND, foundRecords + foundSnapshots);
-        member.metrics.set(Metric.DAMAGE_TIME, member.config.environment().time());
+        metrics.set(Metric.DAMAGE_FOUND, foundRecords + foundSnapshots);
+        metrics.set(Metric.DAMAGE_TIME, config.environment().time());
     }
 
     /** Takes a new snapshot. A member that is still catching up waits, because it may be about to fetch one. */
     private void replaceSnapshot(final long nowNs)
     {
-        if (!isSnapshotDue || nowNs - attemptNs < 0 || member.metrics.get(Metric.CAUGHT_UP) == 0)
+        if (!isSnapshotDue || nowNs - attemptNs < 0 || metrics.get(Metric.CAUGHT_UP) == 0)
         {
             return;
         }
@@ -142,7 +152,7 @@ final class DamageReport
         if (outcome == SnapshotOutcome.WRITTEN)
         {
             isSnapshotDue = false;
-            member.snapshots.writer.execute(this::deleteDamaged);
+            snapshots.writer.execute(this::deleteDamaged);
         }
         else if (outcome != SnapshotOutcome.UNDER_WAY && outcome != SnapshotOutcome.BUSY)
         {
@@ -159,17 +169,17 @@ final class DamageReport
         }
         catch (final IOException ex)
         {
-            member.snapshots.reports.accept(ex);
+            snapshots.reports.accept(ex);
         }
     }
 
     private void publish(final long nowNs)
     {
-        final int entries = Math.max(records.damagedCount(), foundAtStartup == 0 ? 0 : member.journal.faultyCount());
+        final int entries = Math.max(records.damagedCount(), foundAtStartup == 0 ? 0 : journal.faultyCount());
         final String cause = causeOf(entries, records.lostFile(), nowNs);
-        member.metrics.set(Metric.UNREPAIRED_DAMAGE,
+        metrics.set(Metric.UNREPAIRED_DAMAGE,
             entries + (isSnapshotDue ? 1 : 0) + (entries == 0 && records.lostFile() != null ? 1 : 0));
-        member.metrics.alarms().set(AlarmKind.DAMAGED_DATA, cause);
+        metrics.alarms().set(AlarmKind.DAMAGED_DATA, cause);
         isRaised = cause != null;
     }
 
@@ -186,7 +196,7 @@ final class DamageReport
         if (lostFile != null)
         {
             return Member.JOURNAL + '/' + lostFile + " is damaged beyond repair, so this replica may not start " +
-                "again. If the next scan does not clear this, " + (member.config.isNamed() ?
+                "again. If the next scan does not clear this, " + (config.isNamed() ?
                 "restart the member, which then copies the log from the other replicas" : "replace the member");
         }
         if (isSnapshotDue)

@@ -67,15 +67,15 @@ final class DiskReport
     private long measuredState;
     private long backups;
 
-    DiskReport(final Member member, final JournalReader reader, final boolean hasMachine)
+    DiskReport(final Member member, final JournalReader reader)
     {
-        config = member.config;
-        store = member.snapshots.store;
+        config = member.config();
+        store = member.snapshots().store;
         configuredRetention = () -> SizeCap.forecast(member.options().retention(), member.options().maxBytes());
         this.reader = reader;
-        lowWater = new LowDiskDetector(member.journal.segmentLength(), member.snapshots.diskBytes());
-        this.hasMachine = hasMachine;
-        metrics = member.metrics;
+        lowWater = new LowDiskDetector(member.journal().segmentLength(), member.snapshots().diskBytes());
+        hasMachine = member.hasMachine();
+        metrics = member.metrics();
         journal = new OpenDirectory(config.directory().resolve(Member.JOURNAL));
         metrics.set(Metric.FREE_BYTES, LogStatus.UNKNOWN);
         metrics.set(Metric.DISK_GROWTH, LogStatus.UNKNOWN);

@@ -36,20 +36,20 @@ final class FeederAgent implements Agent
     private final Runnable onWork;
     private final NanoClock clock;
 
-    FeederAgent(final Member member, final boolean hasMachine, final Runnable onWork)
+    FeederAgent(final Member member, final Runnable onWork)
     {
-        final JournalReader journal = member.journal.newReader(MAPPED_SEGMENTS);
+        final JournalReader journal = member.journal().newReader(MAPPED_SEGMENTS);
         reader = member.entries(journal);
         this.member = member;
-        links = member.links;
-        metrics = member.metrics;
-        disk = new DiskReport(member, journal, hasMachine);
-        snapshots = member.snapshots.newTransfer(hasMachine);
-        backups = member.snapshots.newBackupSender(reader, hasMachine);
-        final Tuning tuning = member.config.tuning();
+        links = member.links();
+        metrics = member.metrics();
+        disk = new DiskReport(member, journal);
+        snapshots = member.snapshots().newTransfer(member.hasMachine());
+        backups = member.snapshots().newBackupSender(reader, member.hasMachine());
+        final Tuning tuning = member.config().tuning();
         feeds = new FeedTable(reader, tuning.commandsPart(), tuning.feedHeartbeatNs(), links.isNamedLog());
         this.onWork = onWork;
-        clock = member.config.environment();
+        clock = member.config().environment();
     }
 
     @Override

@@ -39,14 +39,14 @@ final class HistoryWatch
     HistoryWatch(final Member member, final Replica replica, final PeerIdentity identity)
     {
         this.replica = replica;
-        environment = member.config.environment();
-        recorded = member.recorded;
-        isNamed = member.config.isNamed();
-        reports = member.wiring.reports();
-        channel = new HistoryChannel(identity, member.wiring.peers());
+        environment = member.config().environment();
+        recorded = member.recorded();
+        isNamed = member.config().isNamed();
+        reports = member.wiring().reports();
+        channel = new HistoryChannel(identity, member.wiring().peers());
         try
         {
-            check = new HistoryCheck(replica, channel, recorded.votes(), member.journal.incarnation().digest(),
+            check = new HistoryCheck(replica, channel, recorded.votes(), member.journal().incarnation().digest(),
                 member.life() == 1, environment.randomLong());
         }
         catch (final HistoryFault fault)

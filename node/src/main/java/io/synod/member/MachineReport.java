@@ -10,6 +10,7 @@ import io.synod.machine.MachineCalls;
 import io.synod.machine.TrialRestore;
 import io.synod.member.metrics.Alarms;
 import io.synod.member.storage.StuckCallDetector;
+import io.synod.retention.SnapshotMailbox;
 import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.MachineMethod;
 
@@ -21,7 +22,7 @@ public final class MachineReport
 {
     private final MachineHealth health;
     private final TrialRestore trial;
-    private final Member member;
+    private final SnapshotMailbox snapshots;
     private final Alarms alarms;
     private final Consumer<Throwable> reports;
     /** Watches the call that was running at the last check; null if none was. */
@@ -32,12 +33,13 @@ public final class MachineReport
     private volatile MachineMethod stuckMethod = MachineMethod.NONE;
 
     public MachineReport(
-        final MachineHealth health, final TrialRestore trial, final Member member, final Consumer<Throwable> reports)
+        final MachineHealth health, final TrialRestore trial, final SnapshotMailbox snapshots, final Alarms alarms,
+        final Consumer<Throwable> reports)
     {
         this.trial = trial;
         this.health = health;
-        this.member = member;
-        alarms = member.metrics.alarms();
+        this.snapshots = snapshots;
+        this.alarms = alarms;
         this.reports = reports;
     }
 
@@ -46,7 +48,7 @@ public final class MachineReport
     {
         final Divergence divergence = health.divergence();
         alarms.set(AlarmKind.STATES_DIFFER, divergence == null ? null : divergence.describe());
-        final String failure = member.snapshots.mailbox.failure;
+        final String failure = snapshots.failure;
         alarms.set(AlarmKind.SNAPSHOT_UNRESTORABLE, failure == null ? null : "snapshot failed: " + failure);
         alarms.set(AlarmKind.SNAPSHOT_UNTRIED, trial.absence());
         alarms.set(AlarmKind.MIGRATION_FAILS, health.migrationFailure());

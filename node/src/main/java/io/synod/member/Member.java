@@ -51,17 +51,17 @@ public final class Member implements AutoCloseable
     /** The space reserved for a snapshot of unknown length. */
     private static final int SHORT_SNAPSHOT_LENGTH = 128 << 10;
 
-    final MemberConfig config;
-    final MappedJournal journal;
-    final RecordedJournal recorded;
-    final MemberMetrics metrics;
+    private final MemberConfig config;
+    private final MappedJournal journal;
+    private final RecordedJournal recorded;
+    private final MemberMetrics metrics;
     private final MemberControl control;
-    final MemberWiring wiring;
-    final AeronResponseLinks links;
-    final MemberSnapshots snapshots;
-    final DecidedWaiters waiters;
-    final MemberProbe probe;
-    final boolean hasMachine;
+    private final MemberWiring wiring;
+    private final AeronResponseLinks links;
+    private final MemberSnapshots snapshots;
+    private final DecidedWaiters waiters;
+    private final MemberPorts ports;
+    private final boolean hasMachine;
     private final OpenHandles subscriptions = new OpenHandles();
     private final AtomicLong decidedThrough = new AtomicLong();
     private final int life;
@@ -77,16 +77,16 @@ public final class Member implements AutoCloseable
         final MemberMetrics metrics,
         final MemberControl control,
         final MemberWiring wiring,
-        final MemberProbe probe,
+        final MemberPorts ports,
         final boolean hasMachine)
     {
-        this.probe = probe;
+        this.ports = ports;
         this.hasMachine = hasMachine;
         this.control = control;
         this.config = config;
         options = config.live();
         this.journal = journal;
-        final NodeRecords records = wiring.gate().records();
+        final NodeRecords records = wiring.records();
         recorded = config.isNamed() ?
             records.onOpened(config.identity().groupId(), journal.incarnation().digest(), journal.life()) :
             records.mainJournal();
@@ -238,7 +238,7 @@ public final class Member implements AutoCloseable
     /** Applies new options. Any thread may call this; it may block on the disk. */
     public void use(final LiveOptions newOptions)
     {
-        options = probe.options(newOptions.withRetention(
+        options = ports.options(newOptions.withRetention(
             newOptions.retention().fittedTo(hasMachine, journal.segmentLength(), snapshots.diskBytes())));
         changed.set(options);
     }
@@ -258,6 +258,41 @@ public final class Member implements AutoCloseable
     public boolean isHandling()
     {
         return subscriptions.isHandling();
+    }
+
+    MemberConfig config()
+    {
+        return config;
+    }
+
+    MappedJournal journal()
+    {
+        return journal;
+    }
+
+    RecordedJournal recorded()
+    {
+        return recorded;
+    }
+
+    AeronResponseLinks links()
+    {
+        return links;
+    }
+
+    DecidedWaiters waiters()
+    {
+        return waiters;
+    }
+
+    boolean hasMachine()
+    {
+        return hasMachine;
+    }
+
+    MemberPorts ports()
+    {
+        return ports;
     }
 
     public MemberWiring wiring()

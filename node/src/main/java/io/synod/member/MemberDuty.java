@@ -6,6 +6,7 @@ import java.util.concurrent.CountDownLatch;
 import org.agrona.DirectBuffer;
 
 import io.synod.applier.ApplierMailbox;
+import io.synod.journal.MappedJournal;
 import io.synod.member.clients.Audit;
 import io.synod.member.config.LogLevel;
 import io.synod.member.config.MemberConfig;
@@ -35,6 +36,7 @@ public final class MemberDuty
     private static final long ANY_MEMBER = -1;
 
     private final Member member;
+    private final MappedJournal journal;
     private final MemberConfig config;
     private final StartupPhase startup;
     private final BootstrapSenders senders;
@@ -69,16 +71,17 @@ public final class MemberDuty
         final ApplierMailbox mailbox)
     {
         this.member = member;
-        config = member.config;
+        config = member.config();
+        journal = member.journal();
         this.startup = startup;
         this.senders = senders;
         this.mailbox = mailbox;
-        member.journal.syncer().measure(ns ->
+        journal.syncer().measure(ns ->
         {
-            member.metrics.forceTimes().add(ns, 1);
+            member.metrics().forceTimes().add(ns, 1);
             FlightEvents.forced(ns);
         });
-        forces = new InlineSync(member.journal.syncer()::tryForce, member.syncer()::wake, config.environment());
+        forces = new InlineSync(journal.syncer()::tryForce, member.syncer()::wake, config.environment());
         membersNotMet = MemberSet.without(config.members().members(), config.memberId());
         isFirstStart = !startup.isFormed();
         runningCluster = new RunningClusterCheck(config.peerIdentity());
@@ -101,7 +104,7 @@ public final class MemberDuty
     /** The second half of an iteration: runs the replica and sends responses. */
     public int doWork(final long nowNs)
     {
-        final int workCount = state == null ? form() : state.work(nowNs) + member.links.work();
+        final int workCount = state == null ? form() : state.work(nowNs) + member.links().work();
         if (isLeaving)
         {
             leave(nowNs);
@@ -148,7 +151,7 @@ public final class MemberDuty
 
     public long tailPosition()
     {
-        return member.journal.tailPosition();
+        return journal.tailPosition();
     }
 
     /**
@@ -161,9 +164,9 @@ public final class MemberDuty
         {
             // Store the position of the previous fsync in the journal's mark file. This was postponed until the media
             // driver had sent the vote that waited for that fsync.
-            member.journal.syncer().tryMark();
+            journal.syncer().tryMark();
         }
-        final boolean isForced = member.journal.durablePosition() >= member.journal.tailPosition();
+        final boolean isForced = journal.durablePosition() >= journal.tailPosition();
         hasForced = forces.work(isForced, isIdle, state != null && state.needsVotes());
         return hasForced ? 1 : 0;
     }
@@ -295,7 +298,7 @@ public final class MemberDuty
     /** The queue of audit log lines, for administrative requests and denials. */
     public Audit audit()
     {
-        return member.links.audit;
+        return member.links().audit;
     }
 
     /** The set of members that have not been heard from yet; empty once this member participates. */

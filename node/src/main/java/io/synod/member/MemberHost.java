@@ -85,21 +85,21 @@ public final class MemberHost
         final MemberControl control,
         final MemberWiring wiring,
         final Application application,
-        final MemberProbe probe)
+        final MemberPorts ports)
     {
         this.config = config;
         this.application = application;
         journal.syncer().onNeeded(wiring.syncer()::wake);
-        member = new Member(config, journal, metrics, control, wiring, probe, application.machine() != null);
+        member = new Member(config, journal, metrics, control, wiring, ports, application.machine() != null);
         try
         {
-            machines = new MachinesFile(config, application.machine(), member.snapshots.store, wiring.reports());
-            mailbox = member.hasMachine ? newMailbox() : null;
-            machineReport = member.hasMachine ?
-                new MachineReport(mailbox.health(), application.trial(), member, wiring.reports()) : null;
+            machines = new MachinesFile(config, application.machine(), member.snapshots().store, wiring.reports());
+            mailbox = application.machine() != null ? newMailbox() : null;
+            machineReport = mailbox == null ? null : new MachineReport(
+                mailbox.health(), application.trial(), member.snapshots().mailbox, metrics.alarms(), wiring.reports());
             member.use(config.live());
             duty = newDuty();
-            probe.onAssembled(this);
+            ports.probe().onAssembled(this);
         }
         catch (final Throwable ex)
         {
@@ -126,7 +126,7 @@ public final class MemberHost
 
     private ApplierMailbox newMailbox()
     {
-        final ApplierMailbox created = new ApplierMailbox(member.wiring.reports(), application.replica(),
+        final ApplierMailbox created = new ApplierMailbox(member.wiring().reports(), application.replica(),
             application.applier(), config.tuning().mailbox(), config.isNamed());
         created.snapshots().trial(application.trial());
         final StateLimit limit = application.machine().limit();
@@ -142,8 +142,8 @@ public final class MemberHost
 
     private MemberDuty newDuty()
     {
-        final long ownDigest = member.journal.incarnation().digest();
-        final FrameSink peers = member.wiring.peers();
+        final long ownDigest = member.journal().incarnation().digest();
+        final FrameSink peers = member.wiring().peers();
         try
         {
             final RestoreMark restored = RestoreMark.read(config.directory());
@@ -230,19 +230,21 @@ public final class MemberHost
         // With durability WRITTEN, no vote waits for the fsync, so only a replica that may sleep is woken.
         final boolean wakes = config.isNamed() || config.journal().durability() == Durability.FLUSHED;
         return new SyncerAgent(
-            member.journal.syncer(), config, member.metrics.alarms(), wakes ? application.replica()::wake : () -> {});
+            member.journal().syncer(), config, member.metrics().alarms(),
+            wakes ? application.replica()::wake : () -> {});
     }
 
     /** Creates the agent that sends commands to subscribers. The replica thread transmits its frames. */
     public Agent newFeeder()
     {
-        return new FeederAgent(member, member.hasMachine, application.replica()::wake);
+        return new FeederAgent(member, application.replica()::wake);
     }
 
     /** Returns a journal reader for {@link #newApplier}. */
     public JournalEntries newReader()
     {
-        return new JournalEntries(member.journal.newReader(), () -> member.metrics.get(Metric.FIRST_SEQUENCE), true);
+        return new JournalEntries(
+            member.journal().newReader(), () -> member.metrics().get(Metric.FIRST_SEQUENCE), true);
     }
 
     /**
@@ -251,12 +253,13 @@ public final class MemberHost
      */
     public Agent newApplier(final EntryReader reader, final DivergenceReports divergences)
     {
-        final MemberMetrics metrics = member.metrics;
+        final MemberMetrics metrics = member.metrics();
+        final MemberPorts ports = member.ports();
         final ApplierAgent applier = new ApplierAgent(reader, application.machine(), mailbox,
-            member.probe.applicable(member::decidedThrough),
+            () -> Math.min(member.decidedThrough(), ports.applyLimit()),
             new Progress(), divergences, config.memberId(),
             config.desk().maxInFlight(), SkipList.read(config.directory()),
-            new ResultsFile(config.directory()), member.snapshots.store,
+            new ResultsFile(config.directory()), member.snapshots().store,
             config.environment());
         if (applier.isLimitHidden() && config.transport().hasCredentials())
         {
@@ -275,7 +278,7 @@ public final class MemberHost
         public void onApplied(final long sequence)
         {
             machines.onApplied(sequence);
-            member.metrics.set(Metric.APPLIED_SEQUENCE, sequence);
+            member.metrics().set(Metric.APPLIED_SEQUENCE, sequence);
         }
 
         @Override

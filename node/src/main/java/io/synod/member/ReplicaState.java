@@ -11,6 +11,7 @@ import io.synod.applier.MachineBridge;
 import io.synod.applier.MachinePort;
 import io.synod.applier.NoMachine;
 import io.synod.backup.RestoreMark;
+import io.synod.clock.ClusterClock;
 import io.synod.journal.MappedJournal;
 import io.synod.member.clients.AeronResponseLinks;
 import io.synod.member.config.LiveOptions;
@@ -66,6 +67,9 @@ final class ReplicaState
     private final SnapshotAdapter snapshotAdapter;
     private final AeronResponseLinks links;
     private final ReplicaStatus status;
+    private final ClusterClock clock;
+    private final MemberPorts ports;
+    private final MemberProbe probe;
     private long durablePosition;
     private boolean isActive;
     /** The last decided slot for which the applier and the feeder have been woken. */
@@ -75,20 +79,22 @@ final class ReplicaState
     ReplicaState(
         final Member member, final KnownMembers initial, final BootstrapSenders senders, final ApplierMailbox mailbox)
     {
-        final MemberSnapshots snapshots = member.snapshots;
-        final FrameSink peers = member.wiring.peers();
-        final MemberProbe probe = member.probe;
-        config = member.config;
-        journal = member.journal;
-        metrics = member.metrics;
+        final MemberSnapshots snapshots = member.snapshots();
+        final FrameSink peers = member.wiring().peers();
+        ports = member.ports();
+        probe = ports.probe();
+        clock = member.wiring().clock();
+        config = member.config();
+        journal = member.journal();
+        metrics = member.metrics();
         this.member = member;
         final GuardedLimit limit = mailbox == null ? GuardedLimit.none() : mailbox.limit();
-        links = member.links;
+        links = member.links();
         current = initial.newMembership();
         final PeerIdentity identity = new PeerIdentity(config.peerIdentity(), current);
-        replica = new Replica(config.replica(), current, probe.journal(journal, initial),
-            probe.outbox(new PeerEncoder(identity, peers)),
-            decided -> probe.snapshot(SnapshotSections.newestLog(snapshots.store, 1, decided)),
+        replica = new Replica(config.replica(), current, ports.journal(journal, initial),
+            ports.outbox(new PeerEncoder(identity, peers)),
+            decided -> ports.snapshot(SnapshotSections.newestLog(snapshots.store, 1, decided)),
             RestoreMark.read(config.directory()).nextSlot());
         replica.reads().leases(config.readLeaseNs());
         view = replica.view();
@@ -96,7 +102,7 @@ final class ReplicaState
         peerAdapter = history.adapter;
         final ClientCallbacks services = new ClientCallbacks(member, limit);
         membership = new MembershipManager(
-            config, replica, member.wiring.streams().peers(), senders, initial, snapshots.reports);
+            config, replica, member.wiring().streams().peers(), senders, initial, snapshots.reports);
         service = new ClientService(replica,
             config.isNamed() ? config.desk() : OpenFiles.limit(config.desk(), OpenFiles.usage(config.directory())),
             links, links, services);
@@ -106,20 +112,20 @@ final class ReplicaState
         final LiveOptions options = member.options();
         service.limits(options.clients());
         retention = snapshots.newRetentionManager(
-            options.retention(), replica, probe.truncations(journal),
+            options.retention(), replica, ports.truncations(journal),
             mailbox == null ? null : mailbox.snapshots(), identity, peers);
         damage = new DamageReport(member, retention, this::wakeReaders);
-        retention.expireBy(member.wiring.clock());
+        retention.expireBy(clock);
         if (!config.isNamed())
         {
-            member.wiring.clock().connect(view, identity, peers);
-            member.wiring.gate().connect(current);
+            clock.connect(view, identity, peers);
+            member.wiring().gate().connect(current);
         }
         snapshotAdapter = new SnapshotAdapter(identity, retention.inbox());
         machine = mailbox == null ? new NoMachine(replica, service.machineAnswers(), identity, peers) :
             new MachineBridge(
                 mailbox, replica, service, identity, peers, peerAdapter::versionOf,
-                version -> member.wiring.gate().records().level().get() >= version, this::hasLease);
+                version -> member.wiring().level().get() >= version, this::hasLease);
         final ReplicaParts parts = new ReplicaParts(replica, current, service, membership, retention, machine);
         status = new ReplicaStatus(member, parts, () -> peerAdapter.refused() + requestAdapter.refused());
         services.connect(parts, status);
@@ -171,7 +177,7 @@ final class ReplicaState
         }
         else if (templateId == ClockChannel.TEMPLATE_ID && !config.isNamed())
         {
-            member.wiring.clock().onFrame(buffer, offset, length);
+            clock.onFrame(buffer, offset, length);
         }
         else if (SnapshotAdapter.takes(templateId))
         {
@@ -191,7 +197,7 @@ final class ReplicaState
 
     int onDurable()
     {
-        final long position = member.probe.durablePosition(journal);
+        final long position = Math.min(journal.durablePosition(), ports.durableLimit());
         if (position <= durablePosition)
         {
             return 0;
@@ -213,14 +219,14 @@ final class ReplicaState
             retention.retain(options.retention(), options.maxBytes());
             service.limits(options.clients());
         }
-        retention.release(member.snapshots.released.get());
+        retention.release(member.snapshots().released.get());
         readWallClock();
         membership.work(nowNs);
         final int machineWork = machine.work(nowNs);
         final int replicaWork = machineWork +
-            member.wiring.clock().run(replica, view, nowNs, service.connectionCount() > 0) +
+            clock.run(replica, view, nowNs, service.connectionCount() > 0) +
             membership.carryOutOrders();
-        member.probe.afterReplica(nowNs);
+        probe.afterReplica(nowNs);
         final int passed = machine.passQueries(nowNs);
         damage.work(nowNs);
         final int retentionWork = retention.work(nowNs);
@@ -237,7 +243,7 @@ final class ReplicaState
             status.publish();
             announcedThrough = replica.decidedThrough();
         }
-        member.waiters.onStep(announcedThrough);
+        member.waiters().onStep(announcedThrough);
         isActive = hasNewlyDecided || machineWork + passed + retentionWork > 0 ||
             view.acceptedThrough() > announcedThrough || metrics.get(Metric.LEADER_BALLOT) == Ballot.NONE;
         machine.endStep();

@@ -50,17 +50,17 @@ final class ReplicaStatus
     {
         this.member = member;
         this.refusedFrames = refusedFrames;
-        config = member.config;
-        journal = member.journal;
-        metrics = member.metrics;
-        links = member.links;
+        config = member.config();
+        journal = member.journal();
+        metrics = member.metrics();
+        links = member.links();
         replica = parts.replica();
         view = replica.view();
         current = parts.current();
         service = parts.service();
         membership = parts.membership();
         machine = parts.machine();
-        logReport = new LogReport(replica, journal, parts.retention(), member.snapshots.store, metrics);
+        logReport = new LogReport(replica, journal, parts.retention(), member.snapshots().store, metrics);
         final int windowSlots = config.replica().limits().windowSlots();
         latencies = new DecisionLatencies(metrics, config.environment(), config.isNamed() ? 1 : windowSlots);
         ackedThrough = view::ackedThroughOf;
@@ -108,7 +108,7 @@ final class ReplicaStatus
         metrics.set(Metric.LEADER_DECIDED_THROUGH, leaderBallot == Ballot.NONE || role == Role.LEADER ?
             replica.decidedThrough() : view.decidedThroughOf(Ballot.memberId(leaderBallot)));
         caughtUp.check(leaderBallot);
-        member.waiters.onLeader(leaderBallot != Ballot.NONE);
+        member.waiters().onLeader(leaderBallot != Ballot.NONE);
         metrics.set(Metric.MEMBERS, current.get().members());
         metrics.members(membership.addresses());
         metrics.set(Metric.HEARS, heard());
@@ -137,14 +137,14 @@ final class ReplicaStatus
         metrics.pendingInNamedLogs().stream().filter(version -> links.reaches(version.log()))
             .limit(LISTED_VERSIONS).forEach(status.versions::add);
         status.release = Release.NAME;
-        status.featureLevel = member.wiring.gate().records().level().get();
+        status.featureLevel = member.wiring().level().get();
         status.voters = current.voters();
         status.epoch = current.epoch();
         status.durability = config.desk().durability();
         // Unlike the metric, this names the leader even if it is silent.
         status.leaderBallot = replica.leaderBallot();
         status.faultySlots = journal.faultyCount();
-        status.isSealed = member.control().isSealInEffect(view.acceptedThrough(), replica.decidedThrough());
+        status.isSealed = member.control().hold().isSealInEffect(view.acceptedThrough(), replica.decidedThrough());
         status.hasHole = view.hasHole();
         final long members = current.get().members();
         for (int id = MemberSet.first(members); id != MemberSet.NOBODY; id = MemberSet.next(members, id))

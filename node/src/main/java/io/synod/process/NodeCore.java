@@ -24,7 +24,7 @@ import io.synod.logs.ReplicaManager;
 import io.synod.logs.StateRepairs;
 import io.synod.machine.TrialRestore;
 import io.synod.member.MemberHost;
-import io.synod.member.MemberProbe;
+import io.synod.member.MemberPorts;
 import io.synod.member.clients.MemberWiring;
 import io.synod.member.clients.NodeStreams;
 import io.synod.member.config.MemberConfig;
@@ -71,7 +71,7 @@ public final class NodeCore
         Consumer<Throwable> faults,
         Executor recorder,
         DivergenceReports divergences,
-        Function<MemberConfig, MemberProbe> probes)
+        Function<MemberConfig, MemberPorts> ports)
     {
     }
 
@@ -104,14 +104,14 @@ public final class NodeCore
         main = new MemberHost(config, storage.journal(), services.metrics(), new MemberControl(), wiring,
             new MemberHost.Application(
                 machine, TrialRestore.of(spare, services.reports()), heap, services.replica(), new Sleeper()),
-            services.probes().apply(config));
+            services.ports().apply(config));
         if (hasNamedLogs && machine != null)
         {
             main.mailbox().limit().share(heap);
         }
 
         final NodeContext context = new NodeContext(config, streams, heap, services.divergences(), services.reports(),
-            services.faults(), gate, storage.clock(), services.probes());
+            services.faults(), gate, storage.clock(), services.ports());
         manager = hasNamedLogs ? new ReplicaManager(context, main.member(), services.replica()) : null;
         cycle = new DutyCycle(services.transport(), config.environment(), wiring, main.duty(),
             hasNamedLogs ? manager.router() : null, "synod-replica-" + config.memberId());

@@ -44,7 +44,7 @@ import io.synod.member.MachineReport;
 import io.synod.member.Member;
 import io.synod.member.MemberDuty;
 import io.synod.member.MemberHost;
-import io.synod.member.MemberProbe;
+import io.synod.member.MemberPorts;
 import io.synod.member.clients.NodeStreams;
 import io.synod.member.config.LiveOptions;
 import io.synod.member.config.MemberConfig;
@@ -137,7 +137,7 @@ public final class NodeProcess implements AutoCloseable
         core = new NodeCore(config.member(), config.hasNamedLogs(), storage, new NodeCore.Services(transport, metrics,
             PendingMounts.OF_SYSTEM.volumeOf(config.member().directory(), config.member().start()), replica,
             new Sleeper(), HeapCheck.freeHeap(config.member().replica().limits()), errorLog::record, faults::onError,
-            recorder::add, config.divergences(), ofLog -> MemberProbe.NONE), machine, spare);
+            recorder::add, config.divergences(), ofLog -> MemberPorts.PRODUCTION), machine, spare);
         member = core.main().member();
         duty = core.main().duty();
         mailbox = core.main().mailbox();

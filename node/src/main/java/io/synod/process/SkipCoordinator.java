@@ -52,7 +52,7 @@ final class SkipCoordinator implements Runnable, AutoCloseable
         this.manager = manager;
         this.disk = disk;
         mainControl = member.control();
-        mainControl.skips = this::onRequest;
+        mainControl.skipWith(this::onRequest);
     }
 
     /** Runs on the replica thread. */

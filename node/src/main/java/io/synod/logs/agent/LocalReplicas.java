@@ -91,7 +91,7 @@ final class LocalReplicas implements Replicas, Salvage
         final NamedReplica log = manager.log(id);
         if (log != null)
         {
-            log.control().mayBeObsolete = false;
+            log.control().hold().confirm();
         }
     }
 
@@ -149,7 +149,7 @@ final class LocalReplicas implements Replicas, Salvage
     public long stranded(final int id)
     {
         final NamedReplica log = manager.log(id);
-        return log == null ? MemberSet.EMPTY : log.control().stranded;
+        return log == null ? MemberSet.EMPTY : log.control().stranded();
     }
 
     @Override

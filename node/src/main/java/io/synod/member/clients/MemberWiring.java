@@ -4,6 +4,8 @@ package io.synod.member.clients;
 import java.util.function.Consumer;
 
 import io.synod.clock.ClusterClock;
+import io.synod.member.peers.FeatureLevel;
+import io.synod.member.peers.NodeRecords;
 import io.synod.member.peers.PeerGate;
 import io.synod.member.storage.SnapshotThreads;
 import io.synod.server.LogScope;
@@ -33,4 +35,14 @@ public record MemberWiring(
     PeerGate gate,
     ClusterClock clock)
 {
+    /** What the node remembers about itself and its peers. */
+    public NodeRecords records()
+    {
+        return gate.records();
+    }
+
+    public FeatureLevel level()
+    {
+        return records().level();
+    }
 }

@@ -12,7 +12,7 @@ import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.SkipRequest;
 import io.synod.transport.client.SkipStatus;
 
-/** Lets other threads of the node read and change a replica's membership. No method blocks. */
+/** Lets other threads of the node read and change a replica's membership. No public method blocks. */
 public final class MemberControl
 {
     /** A change that is valid only in one epoch. A null change keeps the members, and only starts a new epoch. */
@@ -20,41 +20,23 @@ public final class MemberControl
     {
     }
 
-    public final Queue<Order> orders = new ConcurrentLinkedQueue<>();
-    public volatile Membership durable;
-    public volatile IntPredicate removable = memberId -> true;
-    public volatile boolean leadsFirst;
-    /** Whether the log's stored options have a {@link io.synod.spi.Seal}. */
-    public volatile boolean isSealed;
-    /** Whether the replica was found on disk, and the catalog has yet to confirm that no recovery has replaced it. */
-    public volatile boolean mayBeObsolete;
-    /** The voters that could not catch up for lack of space, when this replica last got an order as the leader. */
-    public volatile long stranded;
-    /** Frees disk space for the file {@code membership}, if the node has a reserve. May block. */
-    public volatile Runnable freeSpace = () -> {};
-    /** Handles requests to skip a step of a state machine. Set only for the main log. */
-    public volatile Function<SkipRequest, SkipStatus> skips = request -> SkipStatus.NO_MACHINE;
-    public volatile int givenPriority = MembershipDescriptor.OWN_PRIORITY;
+    private final Queue<Order> orders = new ConcurrentLinkedQueue<>();
+    private final CommandHold hold = new CommandHold();
 
-    /** Notes which members the replica hears. A recovery continues with one that the others then no longer hear. */
-    public void onHeard(final long heard, final long members)
-    {
-        if (heard == members)
-        {
-            mayBeObsolete = false;
-        }
-    }
+    // Written by the replica thread.
+    private volatile Membership durable;
+    private volatile int givenPriority = MembershipDescriptor.OWN_PRIORITY;
+    private volatile long stranded;
 
-    /** Whether the replica must propose no commands if it leads. */
-    public boolean holdsCommands()
-    {
-        return isSealed || mayBeObsolete;
-    }
+    // Written by the node.
+    private volatile boolean leadsFirst;
+    private volatile IntPredicate removable = memberId -> true;
+    private volatile Runnable reserve = () -> {};
+    private volatile Function<SkipRequest, SkipStatus> skips = request -> SkipStatus.NO_MACHINE;
 
-    /** Whether the replica is sealed, and has no command that could still be decided. */
-    public boolean isSealInEffect(final long acceptedThrough, final long decidedThrough)
+    public CommandHold hold()
     {
-        return isSealed && acceptedThrough <= decidedThrough;
+        return hold;
     }
 
     /** Returns the membership that the replica would restart with; null until it participates. */
@@ -68,6 +50,24 @@ public final class MemberControl
     {
         final int given = givenPriority;
         return given == MembershipDescriptor.OWN_PRIORITY ? ownPriority : given;
+    }
+
+    /** Publishes a membership that the replica has stored, with this member's priority in it. */
+    void onDurable(final Membership members, final int priority)
+    {
+        givenPriority = priority;
+        durable = members;
+    }
+
+    /** The voters that could not catch up for lack of space, when this replica last got an order as the leader. */
+    public long stranded()
+    {
+        return stranded;
+    }
+
+    void onStranded(final long voters)
+    {
+        stranded = voters;
     }
 
     /**
@@ -84,10 +84,26 @@ public final class MemberControl
         }
     }
 
+    /** The number of orders that {@link #takeOrder} can return. */
+    int orderCount()
+    {
+        return orders.size();
+    }
+
+    Order takeOrder()
+    {
+        return orders.remove();
+    }
+
     /** Makes this replica campaign as soon as its log is formed, unless another initial member has done so. */
     public void leadFirst()
     {
         leadsFirst = true;
+    }
+
+    boolean leadsFirst()
+    {
+        return leadsFirst;
     }
 
     /**
@@ -103,5 +119,27 @@ public final class MemberControl
     public boolean mayRemove(final int id)
     {
         return removable.test(id);
+    }
+
+    /** Sets what frees disk space for the file {@code membership}, if the node has a reserve. It may block. */
+    public void freeSpaceWith(final Runnable release)
+    {
+        reserve = release;
+    }
+
+    void freeSpace()
+    {
+        reserve.run();
+    }
+
+    /** Sets who handles requests to skip a step of a state machine. Only the main log has a handler. */
+    public void skipWith(final Function<SkipRequest, SkipStatus> handler)
+    {
+        skips = handler;
+    }
+
+    public SkipStatus skip(final SkipRequest request)
+    {
+        return skips.apply(request);
     }
 }

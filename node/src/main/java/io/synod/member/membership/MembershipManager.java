@@ -119,9 +119,8 @@ public final class MembershipManager implements Admissions, HelloInbox
     public void takeOrdersFrom(final MemberControl newControl)
     {
         control = newControl;
-        control.givenPriority = membership.priority(memberId, MembershipDescriptor.OWN_PRIORITY);
-        control.durable = initial;
-        isLeadingFirst = control.leadsFirst;
+        control.onDurable(initial, membership.priority(memberId, MembershipDescriptor.OWN_PRIORITY));
+        isLeadingFirst = control.leadsFirst();
     }
 
     /** The membership; null if it has not changed since the cluster was formed. */
@@ -186,9 +185,9 @@ public final class MembershipManager implements Admissions, HelloInbox
         }
         // Take only the orders that are already queued. A caller that repeats its order would otherwise starve the
         // other logs.
-        for (int left = control.orders.size(); left > 0; left--, count++)
+        for (int left = control.orderCount(); left > 0; left--, count++)
         {
-            carryOut(control.orders.remove());
+            carryOut(control.takeOrder());
         }
         return count;
     }
@@ -203,7 +202,7 @@ public final class MembershipManager implements Admissions, HelloInbox
         {
             return;
         }
-        control.stranded = view.stranded();
+        control.onStranded(view.stranded());
         if (order.change() == null)
         {
             propose(table(), MemberSet.NOBODY);
@@ -253,12 +252,11 @@ public final class MembershipManager implements Admissions, HelloInbox
         if (refused == null)
         {
             writtenEpoch = membership.epoch();
-            control.givenPriority = membership.priority(memberId, MembershipDescriptor.OWN_PRIORITY);
-            control.durable = membership.get();
+            control.onDurable(membership.get(), membership.priority(memberId, MembershipDescriptor.OWN_PRIORITY));
             return;
         }
         writableNs = nowNs + REWRITE_NS;
-        control.freeSpace.run();
+        control.freeSpace();
         reports.accept(new IOException("the file 'membership' cannot be written now, and will be retried: " +
             refused, refused));
     }

@@ -2,6 +2,7 @@
 package io.synod.member.membership;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 
@@ -25,6 +26,6 @@ final class MemberControlTest
         }
 
         assertEquals(List.of(new Order(1, null), new Order(1, new MemberOrder(TRANSFER, 2, 0))),
-            List.copyOf(control.orders));
+            Stream.generate(control::takeOrder).limit(control.orderCount()).toList());
     }
 }

@@ -6,7 +6,7 @@ import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
 import io.synod.LogOptions;
-import io.synod.member.membership.MemberControl;
+import io.synod.member.membership.CommandHold;
 import io.synod.simulator.mutant.TestScript;
 import io.synod.spi.Seal;
 
@@ -16,7 +16,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** The seal of {@code synod topic compact}, and the fence after {@code synod log recover}. */
 public final class HeldCommandsTest
 {
-    private final MemberControl control = new MemberControl();
+    private final CommandHold hold = new CommandHold();
 
     /** Runs these tests against a mutant. */
     public static TestScript.Result run(final long seed) throws IOException, ReflectiveOperationException
@@ -27,12 +27,12 @@ public final class HeldCommandsTest
     @Test
     void aSealHoldsCommandsAtOnceAndIsInEffectWhenNoneIsUndecided()
     {
-        assertFalse(control.isSealInEffect(7, 7));
-        control.isSealed = true;
+        assertFalse(hold.isSealInEffect(7, 7));
+        hold.onOptions(Seal.on(LogOptions.defaults(), 5), 5);
 
-        assertTrue(control.holdsCommands());
-        assertFalse(control.isSealInEffect(8, 7));
-        assertTrue(control.isSealInEffect(8, 8));
+        assertTrue(hold.holdsCommands());
+        assertFalse(hold.isSealInEffect(8, 7));
+        assertTrue(hold.isSealInEffect(8, 8));
     }
 
     @Test
@@ -47,11 +47,11 @@ public final class HeldCommandsTest
     @Test
     void aReturningMajorityHoldsCommandsUntilItHearsEveryReplica()
     {
-        control.mayBeObsolete = true;
-        control.onHeard(0b011, 0b111);
-        assertTrue(control.holdsCommands());
+        hold.awaitConfirmation();
+        hold.onHeard(0b011, 0b111);
+        assertTrue(hold.holdsCommands());
 
-        control.onHeard(0b111, 0b111);
-        assertFalse(control.holdsCommands());
+        hold.onHeard(0b111, 0b111);
+        assertFalse(hold.holdsCommands());
     }
 }

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator.cluster;
 
-import java.util.function.LongSupplier;
-
 import io.synod.journal.MappedJournal;
 import io.synod.member.MemberHost;
+import io.synod.member.MemberPorts;
 import io.synod.member.MemberProbe;
 import io.synod.member.config.LiveOptions;
 import io.synod.member.config.MemberConfig;
@@ -21,7 +20,7 @@ import io.synod.simulator.environment.SpyOutbox;
 import io.synod.transport.client.RequestAdapter;
 
 /** Connects one life of a production member with its {@link SimMember}, and keeps the parts that checks look at. */
-public final class ReplicaProbe implements MemberProbe
+public final class ReplicaProbe implements MemberPorts, MemberProbe
 {
     private static final double APPLY_SHORT_CHANCE = 0.5;
 
@@ -42,6 +41,12 @@ public final class ReplicaProbe implements MemberProbe
         this.process = process;
         this.config = config;
         logId = config.identity().groupId();
+    }
+
+    @Override
+    public MemberProbe probe()
+    {
+        return this;
     }
 
     @Override
@@ -98,7 +103,7 @@ public final class ReplicaProbe implements MemberProbe
     }
 
     @Override
-    public long durablePosition(final MappedJournal mapped)
+    public long durableLimit()
     {
         return member.disk.reportedPosition();
     }
@@ -110,12 +115,7 @@ public final class ReplicaProbe implements MemberProbe
     }
 
     @Override
-    public LongSupplier applicable(final LongSupplier decidedThrough)
-    {
-        return () -> Math.min(decidedThrough.getAsLong(), applyLimit());
-    }
-
-    private long applyLimit()
+    public long applyLimit()
     {
         return member == null ? 0 : member.cluster.application.applyLimit(member.memberId);
     }

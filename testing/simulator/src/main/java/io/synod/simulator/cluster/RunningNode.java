@@ -159,7 +159,7 @@ public final class RunningNode
         else if (manager() != null && node.isMended)
         {
             // A catalog would confirm these. Without that, a replica waits to hear all members, even lost ones.
-            manager().logs().forEach(replica -> replica.control().mayBeObsolete = false);
+            manager().logs().forEach(replica -> replica.control().hold().confirm());
         }
         return (mainDisk.isAllDurable() ? step(syncer) : 0) + (areNamedDurable ? step(namedSyncer) : 0);
     }

@@ -94,16 +94,16 @@ final class ScriptedMutantTest
     private static final Mutant FLOODING_FILLS = Mutant.of(
         "A former leader's fills flood the stream", "13, B4", "transport/BulkPacer.java", " && isWaiting)", ")");
 
-    private static final String CONTROL = "member/membership/MemberControl.java";
+    private static final String COMMANDS = "member/membership/CommandHold.java";
     private static final String SEAL = "live-restore.md, converting";
 
     private static final List<Mutant> HOLDS = List.of(
-        Mutant.of("A sealed log accepts commands", SEAL, CONTROL, "isSealed || ", ""),
-        Mutant.of("A seal is in effect while commands are undecided", SEAL, CONTROL,
+        Mutant.of("A sealed log accepts commands", SEAL, COMMANDS, "isSealed || ", ""),
+        Mutant.of("A seal is in effect while commands are undecided", SEAL, COMMANDS,
             " && acceptedThrough <= decidedThrough", ""),
         Mutant.of("A seal applies to a copy", SEAL, "spi/Seal.java", ".filter(Integer.toString(logId)::equals)", ""),
-        Mutant.of("An unconfirmed replica accepts commands", "C8", CONTROL, " || mayBeObsolete", ""),
-        Mutant.of("A majority of old replicas confirms itself", "C8", CONTROL, "heard == members",
+        Mutant.of("An unconfirmed replica accepts commands", "C8", COMMANDS, " || mayBeObsolete", ""),
+        Mutant.of("A majority of old replicas confirms itself", "C8", COMMANDS, "heard == members",
             "2 * Long.bitCount(heard) > Long.bitCount(members)"));
 
     private static final String SHARES = "member/clients/StreamShares.java";
