@@ -34,12 +34,6 @@ public record ImportSource(int uploadId, long length, long through)
         return options.property(SOURCE).isPresent();
     }
 
-    /** Whether these are the options of an upload, or of a log that starts from one. */
-    static boolean isUsedBy(final LogOptions options)
-    {
-        return isIn(options) || options.property(UPLOAD).isPresent();
-    }
-
     /** Throws {@link IllegalArgumentException} if the property is missing or malformed. */
     public static ImportSource of(final LogOptions options)
     {

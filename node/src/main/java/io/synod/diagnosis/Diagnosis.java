@@ -97,9 +97,8 @@ public final class Diagnosis
             members.present() + " of " + now.size() + " members are reachable, but none answers",
             "either they reject this client, or they are still waiting for each other: a new cluster needs all its " +
                 "members for the first election",
-            "compare --cluster-name, the ids in --members and the release with theirs (members before 0.1.0 cannot " +
-                "respond through NAT or a firewall); otherwise start all members: each logs which members it is " +
-                "waiting for");
+            "compare --cluster-name, the ids in --members and the release with theirs; otherwise start all members: " +
+                "each logs which members it is waiting for");
     }
 
     private void checkLeadership()

@@ -21,9 +21,6 @@ public enum MemberChangeResult
     /** Leadership can be transferred only to another voter. */
     NOT_A_VOTER(Proposal.NOT_A_VOTER),
 
-    /** A member runs a release that does not support membership changes. Upgrade it first. */
-    OLDER_MEMBER(Proposal.OLDER_MEMBER),
-
     /** The member is the leader, and no other voter can take over. */
     LEADER_LEAVES(Proposal.LEADER_LEAVES),
 
@@ -78,7 +75,7 @@ public enum MemberChangeResult
     {
         return switch (this)
         {
-            case NO_APPLICANT, NO_CHANGE, OLDER_MEMBER, TOO_MANY_AT_ONCE, NOT_A_VOTER, ADDRESS_TAKEN -> true;
+            case NO_APPLICANT, NO_CHANGE, TOO_MANY_AT_ONCE, NOT_A_VOTER, ADDRESS_TAKEN -> true;
             default -> false;
         };
     }

@@ -4,7 +4,9 @@ package io.synod.catalog;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -23,6 +25,7 @@ import io.synod.Consistency;
 import io.synod.LogOptions;
 import io.synod.protocol.MemberSet;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -305,6 +308,21 @@ final class PlannerTest
         }
         assertEquals(Status.MISSING, apply(new Request.Alter("log0", log.token() + 1, log.revision(), store)));
         assertEquals(store, logs().get(0).options());
+    }
+
+    @Test
+    void aSnapshotOfFormat1IsRestored()
+    {
+        create(2, DEFAULTS);
+        final byte[] current = snapshot();
+        // That format lacks the zones, the alterations and the recoveries, which are three empty lists here.
+        final byte[] old = Arrays.copyOf(current, current.length - 3 * Integer.BYTES);
+        ByteBuffer.wrap(old).putInt(1);
+
+        catalog = new Catalog();
+        assertDoesNotThrow(() -> machine().restore(new ByteArrayInputStream(old)));
+
+        assertArrayEquals(current, snapshot());
     }
 
     private byte[] snapshot()

@@ -45,9 +45,6 @@ public final class Proposal
     /** The table of named subscriptions is full. Remove an unused one. */
     public static final long SUBSCRIPTION_LIMIT = -11;
 
-    /** A member runs a release that does not support this entry. Upgrade it first. */
-    public static final long OLDER_MEMBER = -12;
-
     /** The proposed membership is not the direct successor of the current one, because another change came first. */
     public static final long MEMBERSHIP_OLD = -13;
 

@@ -62,12 +62,6 @@ public record Membership(int epoch, long voters, long learners, Quorum quorum)
         return voters | learners;
     }
 
-    /** Returns the set of all members except the given one. */
-    public long peersOf(final int memberId)
-    {
-        return MemberSet.without(members(), memberId);
-    }
-
     public boolean isVoter(final int memberId)
     {
         return MemberSet.contains(voters, memberId);

@@ -5,7 +5,7 @@ import io.synod.annotation.Internal;
 
 /**
  * Encodes the start of a new named subscription that the log has not reached yet. A client sends the code in place of a
- * position to save. No log gets that long, so a leader of an earlier release would not save it.
+ * position to save. No log gets that long.
  */
 @Internal
 public final class FutureStart

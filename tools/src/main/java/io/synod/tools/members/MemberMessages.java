@@ -33,8 +33,6 @@ final class MemberMessages
                     "afterwards: restart, remove or replace it first";
             case NO_CHANGE -> "member " + memberId +
                 " does not exist or is already in that state: see 'synod member list'";
-            case OLDER_MEMBER ->
-                "a member runs an older release that does not support membership changes: upgrade it first";
             case TOO_MANY_AT_ONCE -> "too many voters would change at once: change one at a time";
             case NOT_A_VOTER -> "member " + memberId + " is not a voter, or is already the leader";
             case NOT_CAUGHT_UP -> "member " + memberId + " has not caught up yet, or is unreachable";

@@ -26,7 +26,7 @@ final class ResponsePathTest implements ResponsePath.Network
     private static final String DIRECT = "direct";
     private static final String ROUTE = ReturnRoutes.channelOf(TOKEN);
 
-    /** Null for a member before 0.1.0. */
+    /** Null if the member does not answer route requests. */
     private ReturnRoutes routes = new ReturnRoutes(0);
     private InetSocketAddress source = OWN;
     private ResponsePath path;
