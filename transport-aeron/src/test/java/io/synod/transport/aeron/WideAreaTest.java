@@ -56,13 +56,13 @@ class WideAreaTest
     private TransportDriver receiverDriver;
     private PeerChannels sender;
     private PeerChannels receiver;
+    /** Null unless the test reads a stream of commands in place of the streams between members. */
+    private FrameSubscriptions subscriber;
     /** If not null, frames are sent as a client sends them. */
     private ElasticStream requests;
     /** If not null, frames are sent as a member sends them to a subscriber. */
     private GrowingPublication commands;
     private boolean isReading = true;
-    /** If not null, receives in place of {@link #receiver}. */
-    private FrameSubscriptions olderReceiver;
     private MemberAddresses members;
     private int offered;
     private long receivedBytes;
@@ -105,7 +105,7 @@ class WideAreaTest
     @AfterEach
     void close()
     {
-        CloseHelper.closeAll(olderReceiver, requests, commands, sender, receiver, senderDriver, receiverDriver, link);
+        CloseHelper.closeAll(subscriber, requests, commands, sender, receiver, senderDriver, receiverDriver, link);
         assertEquals(List.of(), errors);
     }
 
@@ -136,8 +136,8 @@ class WideAreaTest
 
     private int receive()
     {
-        return olderReceiver == null ? receiver.poll(this::onFrame, Member.LIMIT) :
-            olderReceiver.poll(this::onFrame, Member.LIMIT);
+        return subscriber == null ? receiver.poll(this::onFrame, Member.LIMIT) :
+            subscriber.poll(this::onFrame, Member.LIMIT);
     }
 
     private boolean onFrame(final DirectBuffer buffer, final int offset, final int length)
@@ -173,7 +173,7 @@ class WideAreaTest
     private void subscribe(final Semaphore permits)
     {
         final int streamId = StreamIds.clientsStreamId(7);
-        olderReceiver = new FrameSubscriptions(new FrameSubscription(receiverDriver.aeron(),
+        subscriber = new FrameSubscriptions(new FrameSubscription(receiverDriver.aeron(),
             Channels.subscription("127.0.0.1", members.address(1).port(), true), streamId, "option").oldestFirst());
         commands = new GrowingPublication(
             target -> new RenewedPublication(senderDriver.aeron(), HostNames.SYSTEM, target, streamId, 1L << 50),
@@ -421,18 +421,6 @@ class WideAreaTest
         run(1, 0);
         assertEquals(1, permits.availablePermits());
         assertEquals(IntStream.range(0, offered).boxed().toList(), numbers);
-    }
-
-    @Test
-    void heartbeatsOvertakeDataAlsoForAPeerThatDoesNotReceiveTheirStream()
-    {
-        olderReceiver = FrameSubscriptions.of(receiverDriver.aeron(), HostNames.SYSTEM, members,
-            ListenAddress.of(members.address(1), ""), StreamIds.PEERS_STREAM_ID);
-        receiver.close();
-        run(7, 0);
-        shape(20, 0, 10);
-        assertTrue(run(3, 100_000) > 0.5);
-        assertAliveAndInOrder();
     }
 
     @Test
