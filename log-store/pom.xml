@@ -16,7 +16,7 @@
         <synod.defaultInlining>false</synod.defaultInlining>
         <synod.moduleName>io.synod.journal</synod.moduleName>
         <!-- With a record that Javadoc hides: that of JDK 17 fails on types inside of one that it was not given. -->
-        <synod.publicSources>io/synod/journal/Durability.java,io/synod/journal/JournalConfig.java,io/synod/journal/StorageFault.java,io/synod/journal/JournalDamage.java</synod.publicSources>
+        <synod.publicSources>io/synod/journal/Durability.java,io/synod/journal/StorageFault.java,io/synod/journal/JournalDamage.java</synod.publicSources>
         <synod.links>${synod.linkApi},${synod.linkCore}</synod.links>
     </properties>
 

@@ -18,7 +18,7 @@
         <synod.nothingAlone>false</synod.nothingAlone>
         <synod.keysOfTests>${synod.testKeys}</synod.keysOfTests>
         <!-- With a record that Javadoc hides: that of JDK 17 fails on types inside of one that it was not given. -->
-        <synod.publicSources>io/synod/node/*.java,io/synod/client/ClientTimes.java,io/synod/desk/DeskConfig.java,io/synod/diagnosis/ClusterSample.java,io/synod/diagnosis/MemberAnswer.java,io/synod/retention/RetentionConfig.java</synod.publicSources>
+        <synod.publicSources>io/synod/node/*.java,io/synod/diagnosis/ClusterSample.java,io/synod/diagnosis/MemberAnswer.java</synod.publicSources>
         <synod.links>${synod.linkApi},${synod.linkCore},${synod.linkJournal},${synod.linkTransport}</synod.links>
     </properties>
 

@@ -15,7 +15,7 @@
     <properties>
         <synod.defaultInlining>false</synod.defaultInlining>
         <synod.moduleName>io.synod.core</synod.moduleName>
-        <synod.publicSources>io/synod/protocol/ConfigException.java,io/synod/protocol/InvariantViolation.java,io/synod/protocol/Proposal.java,io/synod/quorum/Membership.java,io/synod/quorum/Quorum.java,io/synod/replica/ReplicaConfig.java,io/synod/role/Limits.java,io/synod/role/Timing.java</synod.publicSources>
+        <synod.publicSources>io/synod/protocol/ConfigException.java</synod.publicSources>
         <synod.links>${synod.linkApi}</synod.links>
     </properties>
 

@@ -15,7 +15,7 @@
     <properties>
         <synod.defaultInlining>false</synod.defaultInlining>
         <synod.moduleName>io.synod.transport</synod.moduleName>
-        <synod.publicSources>io/synod/transport/aeron/DriverMode.java,io/synod/transport/aeron/MemberAddress.java,io/synod/transport/aeron/MemberAddresses.java,io/synod/transport/aeron/TransportConfig.java,io/synod/transport/client/Alarm.java,io/synod/transport/client/AlarmKind.java,io/synod/transport/client/ClientIdentity.java,io/synod/transport/client/KeyStatus.java,io/synod/transport/client/LinkStatus.java,io/synod/transport/client/LogNote.java,io/synod/transport/client/LogSize.java,io/synod/transport/client/LogStatus.java,io/synod/transport/client/MachineVersion.java,io/synod/transport/client/PlacementStatus.java,io/synod/transport/client/ZoneRisk.java,io/synod/transport/client/NamedLogsStatus.java,io/synod/transport/client/MemberChange.java,io/synod/transport/client/MemberOrder.java,io/synod/transport/client/MemberStatus.java,io/synod/transport/client/SnapshotAnswer.java,io/synod/transport/client/SnapshotOutcome.java</synod.publicSources>
+        <synod.publicSources>io/synod/transport/aeron/MemberAddress.java,io/synod/transport/client/LogNote.java,io/synod/transport/client/MachineVersion.java,io/synod/transport/client/ZoneRisk.java,io/synod/transport/client/MemberChange.java,io/synod/transport/client/MemberOrder.java,io/synod/transport/client/MemberStatus.java,io/synod/transport/client/SnapshotAnswer.java,io/synod/transport/client/SnapshotOutcome.java</synod.publicSources>
         <synod.links>${synod.linkApi},${synod.linkCore}</synod.links>
     </properties>
 

@@ -16,7 +16,7 @@
     <properties>
         <synod.moduleName>io.synod.etcd</synod.moduleName>
         <synod.nothingAlone>false</synod.nothingAlone>
-        <synod.publicSources>io/synod/etcd/ClusterView.java,io/synod/etcd/EtcdGateway.java,io/synod/etcd/GatewayConfig.java,io/synod/etcd/Tls.java</synod.publicSources>
+        <synod.publicSources>io/synod/etcd/EtcdGateway.java,io/synod/etcd/GatewayConfig.java,io/synod/etcd/Tls.java</synod.publicSources>
         <synod.links>${synod.linkApi},${synod.linkCore},${synod.linkNode},${synod.linkMachines}</synod.links>
         <grpc.version>1.86.0</grpc.version>
         <!-- Newer than what gRPC and jetcd ask for. Who uses the gateway gets them too, as dependencies of its own. -->

@@ -9,18 +9,17 @@ module io.synod.node
     requires jdk.httpserver;
     requires static jdk.jfr;
 
-    exports io.synod.client;
-    exports io.synod.desk;
     exports io.synod.diagnosis;
     exports io.synod.node;
-    exports io.synod.retention;
 
     exports io.synod.applier to io.synod.simulator;
     exports io.synod.catalog to io.synod.simulator, io.synod.tools;
+    exports io.synod.client to io.synod.simulator, io.synod.tools;
     exports io.synod.client.aeron to io.synod.tools;
     exports io.synod.client.backup to io.synod.tools;
     exports io.synod.client.logs to io.synod.tools;
     exports io.synod.clock to io.synod.simulator;
+    exports io.synod.desk to io.synod.simulator;
     exports io.synod.environment to io.synod.simulator;
     exports io.synod.handle to io.synod.simulator, io.synod.tools;
     exports io.synod.http to io.synod.tools, io.synod.zookeeper;
@@ -35,5 +34,6 @@ module io.synod.node
     exports io.synod.member.storage to io.synod.simulator;
     exports io.synod.options to io.synod.etcd, io.synod.kafka, io.synod.tools, io.synod.zookeeper;
     exports io.synod.process to io.synod.simulator;
+    exports io.synod.retention to io.synod.simulator, io.synod.tools;
     exports io.synod.server to io.synod.simulator;
 }

@@ -5,10 +5,10 @@ module io.synod.core
     requires transitive io.synod.api;
 
     exports io.synod.protocol;
-    exports io.synod.quorum;
-    exports io.synod.replica;
-    exports io.synod.role;
 
     exports io.synod.port to io.synod.journal, io.synod.node, io.synod.simulator, io.synod.transport;
+    exports io.synod.quorum to io.synod.node, io.synod.simulator, io.synod.transport;
+    exports io.synod.replica to io.synod.node, io.synod.simulator;
+    exports io.synod.role to io.synod.journal, io.synod.kafka, io.synod.node, io.synod.simulator;
     exports io.synod.session to io.synod.node, io.synod.simulator, io.synod.transport;
 }

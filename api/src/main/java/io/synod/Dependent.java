@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod;
 
+import io.synod.annotation.Internal;
+
 /**
  * A resource that needs its client or node in order to close, such as a consumer that must commit its offsets and hand
  * over its partitions. Register it with {@link OrderedLog#closeFirst}.
- * <p>
- * This type is public only for compatibility. Applications need not refer to it.
+ *
+ * @hidden
  */
+@SuppressWarnings("InvalidBlockTag")
+@Internal
 public interface Dependent
 {
     /** Begins to close. It does not block. */

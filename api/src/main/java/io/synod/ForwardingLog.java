@@ -237,7 +237,14 @@ public abstract class ForwardingLog implements OrderedLog
         return delegate.awaitLeader(timeout);
     }
 
+    /**
+     * Only Synod uses this.
+     *
+     * @hidden
+     */
     @Override
+    @SuppressWarnings("InvalidBlockTag")
+    @Internal
     public Runnable closeFirst(final Dependent dependent)
     {
         return delegate.closeFirst(dependent);

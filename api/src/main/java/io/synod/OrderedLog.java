@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
+import io.synod.annotation.Internal;
 import io.synod.failure.Reason;
 
 /**
@@ -507,7 +508,10 @@ public interface OrderedLog extends AutoCloseable
      * begin to close together, and have a few seconds to finish. The default implementation does nothing.
      *
      * @return an action that cancels the registration; run it when the dependent has closed.
+     * @hidden
      */
+    @SuppressWarnings("InvalidBlockTag")
+    @Internal
     default Runnable closeFirst(final Dependent dependent)
     {
         return () -> {};

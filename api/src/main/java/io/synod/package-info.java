@@ -9,19 +9,15 @@
  * <dl>
  * <dt>For most applications</dt>
  * <dd>{@link Append}, {@link Caller}, {@link Codec}, {@link ConflictException}, {@link Consistency},
- * {@link DecodingException}, {@link ErrorPolicy},
- * {@link Listener}, {@link ListenerStatus}, {@link LogInfo}, {@link LogOptions}, {@link LogPosition},
- * {@link LogTruncatedException}, {@link Message}, {@link NamedLogs}, {@link OrderedLog}, {@link PositionException},
- * {@link ReplicatedStateMachine}, {@link Start}, {@link SynodException}, {@link UnknownOutcomeException},
- * {@link Versioned}</dd>
+ * {@link DecodingException}, {@link ErrorPolicy}, {@link Listener}, {@link ListenerStatus}, {@link LogInfo},
+ * {@link LogOptions}, {@link LogPosition}, {@link LogTruncatedException}, {@link Message}, {@link NamedLogs},
+ * {@link OrderedLog}, {@link PositionException}, {@link ReplicatedStateMachine}, {@link Start}, {@link SynodException},
+ * {@link UnknownOutcomeException}, {@link Versioned}</dd>
  * <dt>Advanced</dt>
- * <dd>{@link AckHandler}, {@link Acknowledged}, {@link AnswerHandler}, {@link Appender},
- * {@link CommandHandler}, {@link DeadLetter}, {@link ForwardingLog}, {@link LogDescription}, {@link LogProducer},
- * {@link LogSurvivors}, {@link MachineContext}, {@link MachineKind}, {@link ProducerOptions}, {@link Querier},
- * {@link ReplicaInfo}, {@link SnapshotFiles}, {@link StateLimit}, {@link StateMachineFault}, {@link StateTable},
- * {@link Subscription}</dd>
- * <dt>Only for compatibility</dt>
- * <dd>{@link Dependent}</dd>
+ * <dd>{@link AckHandler}, {@link Acknowledged}, {@link AnswerHandler}, {@link Appender}, {@link CommandHandler},
+ * {@link DeadLetter}, {@link ForwardingLog}, {@link LogDescription}, {@link LogProducer}, {@link LogSurvivors},
+ * {@link MachineContext}, {@link MachineKind}, {@link ProducerOptions}, {@link Querier}, {@link ReplicaInfo},
+ * {@link SnapshotFiles}, {@link StateLimit}, {@link StateMachineFault}, {@link StateTable}, {@link Subscription}</dd>
  * </dl>
  * May import: annotation, failure, support.
  */

@@ -17,6 +17,11 @@
  * <li>readers of filtered logs: {@code Subscription.returnOnSkip}, {@code FutureLog.filteredLike},
  *     {@code FutureLog.filterOf}, {@code ForwardingLog.unwrap}
  * <li>layers that queue commands: {@code FutureLog.trackerOf}
+ * <li>closing before the log: {@code io.synod.Dependent}, {@code OrderedLog.closeFirst},
+ *     {@code ForwardingLog.closeFirst}, {@code FutureLog.closeFirst}
+ * <li>the options of a member or client: {@code io.synod.node.Options}, {@code io.synod.node.ClientConfig},
+ *     {@code io.synod.role.Limits}, {@code io.synod.transport.aeron.MemberAddresses}, {@code NodeSetup.members},
+ *     {@code SynodNode.clientConfig}, {@code ClientBuilder.config}, {@code ClusterAdmin.config}
  * <li>machine kinds: {@code MachineKind.keepsCommands}, {@code MachineKind.holdsStateInHeap}
  * <li>queries to one member: {@code Consistency.localAt}
  * <li>producers: {@code ProducerOptions.withLongAppends}, {@code ProducerOptions.asLookup},

@@ -3,12 +3,11 @@ package io.synod.journal;
 
 import org.agrona.BitUtil;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.ConfigException;
 
 /**
  * The configuration of a journal.
- * <p>
- * This type is public only for compatibility. Applications need not refer to it.
  *
  * @param clusterId identifies the cluster; any number. Another cluster's directory is rejected.
  * @param memberId       the member's id. Another member's directory is rejected.
@@ -19,6 +18,7 @@ import io.synod.protocol.ConfigException;
  * @param startPosition  the position of the first segment, a multiple of the segment length; 0 except in tests.
  * @param indexPageSlots the number of slots per page of the slot index, a power of two.
  */
+@Internal
 public record JournalConfig(
     long clusterId,
     int memberId,

@@ -17,8 +17,6 @@
  * <dl>
  * <dt>Advanced</dt>
  * <dd>{@link Durability}, {@link StorageFault}</dd>
- * <dt>Only for compatibility</dt>
- * <dd>{@link JournalConfig}</dd>
  * </dl>
  * May import: oldformats, port, protocol, and the interface {@code KnownVotes}.
  */

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-import io.synod.annotation.Internal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.client.AdminReplyInbox;
@@ -33,7 +32,6 @@ import io.synod.transport.client.VersionDetails;
  * position of a named subscription. One request is active at a time. It is resent until its handler accepts a reply as
  * final; members recognize a retry by its nonce. Single-threaded, with no sockets and no clock.
  */
-@Internal
 public final class AdminRequests implements AdminReplyInbox
 {
     /** A pseudo member id for the current leader, whichever member that is. */

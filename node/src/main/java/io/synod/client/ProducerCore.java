@@ -6,7 +6,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import io.synod.Appender;
 import io.synod.ProducerOptions;
 import io.synod.SynodException;
-import io.synod.annotation.Internal;
 import io.synod.failure.Reason;
 import io.synod.protocol.Proposal;
 import io.synod.session.ProducerClaim;
@@ -20,7 +19,6 @@ import io.synod.session.RecentSequences;
  * can append under the name. So the client can detect duplicates and gaps before it sends anything. Single-threaded
  * except where noted, with no sockets and no clock.
  */
-@Internal
 public final class ProducerCore
 {
     /** The code for an append whose commands are all in the log already. */

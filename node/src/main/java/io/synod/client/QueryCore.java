@@ -10,7 +10,6 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.AnswerHandler;
 import io.synod.Appender;
-import io.synod.annotation.Internal;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.client.AnswerLimits;
 
@@ -19,7 +18,6 @@ import io.synod.transport.client.AnswerLimits;
  * allows. It is retried until it is answered, which is safe because queries are read-only. Single-threaded, with no
  * sockets and no clock.
  */
-@Internal
 public final class QueryCore
 {
     private static final int MAX_WAITING = 1 << PendingQuery.INDEX_BITS;

@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client;
 
-import io.synod.annotation.Internal;
 import io.synod.transport.client.StartFound;
 
 /** Asks the members where a subscription starts. Single-threaded, with no sockets and no clock. */
-@Internal
 public final class StartFinder
 {
     private final ClientCore core;

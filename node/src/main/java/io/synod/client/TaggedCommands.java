@@ -9,14 +9,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.Append;
 import io.synod.LogPosition;
-import io.synod.annotation.Internal;
 import io.synod.protocol.CommandList;
 import io.synod.protocol.TaggedCommand;
 import io.synod.support.AppendPart;
 import io.synod.support.SubjectText;
 
 /** Encodes commands with subjects or conditions as a {@link CommandList} of {@link TaggedCommand}s. */
-@Internal
 public final class TaggedCommands
 {
     private static final int OVERHEAD = CommandList.HEAD_LENGTH + TaggedCommand.TRAILER_LENGTH;

@@ -8,10 +8,10 @@
  *          \                                                                       /
  *           +----------------------&gt;  Members, MemberLinks  &lt;---------------------+
  * </pre>
- * <dl>
- * <dt>Advanced</dt>
- * <dd>{@link ClientTimes}</dd>
- * </dl>
+ *
  * May import: io.synod's handlers, the transport's messages for clients, protocol.
  */
+@Internal
 package io.synod.client;
+
+import io.synod.annotation.Internal;

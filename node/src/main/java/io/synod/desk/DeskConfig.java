@@ -5,8 +5,6 @@ import io.synod.protocol.ConfigException;
 
 /**
  * The limits that a member applies to its clients.
- * <p>
- * This type is public only for compatibility. Applications need not refer to it.
  *
  * @param durability       the durability of acknowledgements: 1 for flushed, 2 for written.
  * @param sessionTimeoutNs how long a client can be silent before its session expires and its connection is dropped.

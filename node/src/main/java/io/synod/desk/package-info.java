@@ -2,10 +2,10 @@
 /**
  * Contains only {@code DeskConfig}, the limits for clients, which is part of the released API. Clients are served by
  * {@code io.synod.server}.
- * <dl>
- * <dt>Only for compatibility</dt>
- * <dd>{@link DeskConfig}</dd>
- * </dl>
+ * <p>
  * May import: protocol.
  */
+@Internal
 package io.synod.desk;
+
+import io.synod.annotation.Internal;

@@ -33,7 +33,7 @@ import io.synod.transport.keys.Party.Right;
 /**
  * Implements {@link OrderedLog} for nodes, clients and named logs: checks the rights, and queues the requests.
  * <p>
- * This type is public only for compatibility. Applications need not refer to it.
+ * Only Synod extends this class.
  */
 public abstract class FutureLog implements OrderedLog
 {
@@ -142,7 +142,14 @@ public abstract class FutureLog implements OrderedLog
         return new RemoteQuerier(access().newClient().withBackgroundPolling());
     }
 
+    /**
+     * Only Synod uses this.
+     *
+     * @hidden
+     */
     @Override
+    @SuppressWarnings("InvalidBlockTag")
+    @Internal
     public Runnable closeFirst(final Dependent dependent)
     {
         return access().connector().closeFirst(dependent);

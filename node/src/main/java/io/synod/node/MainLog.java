@@ -12,7 +12,7 @@ import io.synod.transport.keys.Party;
 /**
  * The common base of nodes and clients. Each acts as the cluster's main log, and gives access to the named logs.
  * <p>
- * This type is public only for compatibility. Applications need not refer to it.
+ * Only Synod extends this class.
  */
 public abstract class MainLog extends FutureLog
 {

@@ -6,12 +6,17 @@ import java.nio.file.Path;
 
 import org.agrona.concurrent.AtomicBuffer;
 
+import io.synod.annotation.Internal;
 import io.synod.process.MetricsFile;
 
 /**
  * The file {@code node.dat} in a node's data directory, which contains its counters and errors. It can be read while
  * the node is running and after it has stopped. {@link NodeReport} contains a copy of its contents.
+ *
+ * @hidden
  */
+@SuppressWarnings("InvalidBlockTag")
+@Internal
 public final class NodeFile implements AutoCloseable
 {
     /** The file name. */

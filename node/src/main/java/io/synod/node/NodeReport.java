@@ -15,6 +15,7 @@ import java.util.Map;
 import org.agrona.concurrent.errors.ErrorLogReader;
 import org.agrona.concurrent.status.CountersReader;
 
+import io.synod.annotation.Internal;
 import io.synod.process.MetricsFile;
 
 /**
@@ -25,7 +26,10 @@ import io.synod.process.MetricsFile;
  * @param start    when the node started.
  * @param counters the counter values by name, in order of creation.
  * @param errors   the distinct errors, oldest first.
+ * @hidden
  */
+@SuppressWarnings("InvalidBlockTag")
+@Internal
 public record NodeReport(int memberId, long pid, Instant start, Map<String, Long> counters, List<Problem> errors)
 {
     /**
@@ -41,6 +45,7 @@ public record NodeReport(int memberId, long pid, Instant start, Map<String, Long
      * @param first when it first occurred.
      * @param last  when it last occurred.
      * @param text  the message and stack trace.
+     * @hidden
      */
     public record Problem(int count, Instant first, Instant last, String text)
     {

@@ -20,6 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.synod.annotation.Internal;
 import io.synod.options.Option;
 import io.synod.options.OptionText;
 import io.synod.protocol.ConfigException;
@@ -28,9 +29,11 @@ import io.synod.transport.keys.KeyFile;
 /**
  * Reads options from files and command lines. Rejects what Java would silently misread: a repeated option, a comment
  * after a value, or a path that only a shell understands.
- * <p>
- * This type is public only for compatibility. Applications need not refer to it.
+ *
+ * @hidden
  */
+@SuppressWarnings("InvalidBlockTag")
+@Internal
 public final class Options
 {
     private static final char BYTE_ORDER_MARK = '\uFEFF';

@@ -11,11 +11,8 @@
  * <dt>For most applications</dt>
  * <dd>{@link AtExit}, {@link ClientBuilder}, {@link NodeBuilder}, {@link SynodClient}, {@link SynodNode}</dd>
  * <dt>Advanced</dt>
- * <dd>{@link ClusterAdmin}, {@link DivergenceFault}, {@link IdleMode}, {@link LeaderListener},
- * {@link LoopLog}, {@link MemberChangeResult}, {@link NodeFile}, {@link NodeReport},
- * {@link NodeSetup}</dd>
- * <dt>Only for compatibility</dt>
- * <dd>{@link FutureLog}, {@link MainLog}, {@link Options}</dd>
+ * <dd>{@link ClusterAdmin}, {@link DivergenceFault}, {@link FutureLog}, {@link IdleMode}, {@link LeaderListener},
+ * {@link LoopLog}, {@link MainLog}, {@link MemberChangeResult}, {@link NodeSetup}</dd>
  * </dl>
  * May import: the other packages of this module, and the modules that this module depends on.
  */

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 import io.synod.ReplicatedStateMachine;
-import io.synod.annotation.Internal;
 import io.synod.backup.BackupHead;
 import io.synod.backup.BackupInput;
 import io.synod.backup.BackupSource;
@@ -27,7 +26,6 @@ import io.synod.snapshot.SnapshotWriter;
  * Gives a state machine to the backup of a log that had none. Such a log's snapshot has no machine's state, and the
  * commands before it may be truncated, so the restored replicas could not replay them.
  */
-@Internal
 public final class AddedMachine
 {
     private final Applier applier;

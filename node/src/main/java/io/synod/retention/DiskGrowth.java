@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.retention;
 
-import io.synod.annotation.Internal;
-
 /**
  * Estimates how fast a log's disk usage grows, over several minutes. Periodic truncation makes usage a sawtooth, so
  * this class compares the peak usage in the first and second half of that period. The two peaks are equal if truncation
  * keeps up.
  */
-@Internal
 public final class DiskGrowth
 {
     /** The result while there are not enough measurements. */

@@ -1,13 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.retention;
 
-import io.synod.annotation.Internal;
-
 /**
  * Detects a nearly full disk: there is less free space than the member needs until its next truncation. If the log is
  * never truncated, a fixed share of the disk must be free, so that operators have time to act.
  */
-@Internal
 public final class LowDiskDetector
 {
     private static final int FILES = 2;

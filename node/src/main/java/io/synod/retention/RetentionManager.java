@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-import io.synod.annotation.Internal;
 import io.synod.clock.ExpiryClock;
 import io.synod.replica.Replica;
 import io.synod.snapshot.SnapshotInfo;
@@ -21,7 +20,6 @@ import io.synod.transport.client.TruncationBlocker;
  * newest snapshots. If truncation cannot wait for a second snapshot, as on a full disk, a single verified one is
  * enough. It also fetches a snapshot from a peer if this member needs slots that no peer's log still has.
  */
-@Internal
 public final class RetentionManager extends RetentionPart
 {
     /** Limits how often {@link #blocker} is recomputed, which needs a search of the log. */

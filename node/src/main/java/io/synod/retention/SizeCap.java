@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.retention;
 
-import io.synod.annotation.Internal;
 import io.synod.protocol.ConfigException;
 
 /** The rules for {@code retention.maxBytes}, the cap on a log's size. {@link RetentionConfig#ALL} means no cap. */
-@Internal
 public final class SizeCap
 {
     /** The cap must allow two files: one is written while the previous one waits for a snapshot. */

@@ -5,11 +5,9 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
-import io.synod.annotation.Internal;
 import io.synod.session.LogState;
 
 /** Passes messages between the replica thread and the thread that reads and writes transferred snapshots. */
-@Internal
 public final class SnapshotMailbox
 {
     static final long NO_BACKUP = Long.MAX_VALUE;

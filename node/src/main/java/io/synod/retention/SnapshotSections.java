@@ -14,7 +14,6 @@ import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-import io.synod.annotation.Internal;
 import io.synod.machine.Applier;
 import io.synod.machine.MachineCalls;
 import io.synod.machine.MachineState;
@@ -28,7 +27,6 @@ import io.synod.snapshot.SnapshotWriter;
 import io.synod.support.AttachedFiles;
 
 /** The sections of a snapshot file: the log's state, and the state machine's if there is one. */
-@Internal
 public final class SnapshotSections
 {
     /** The open sessions, in the format of {@link io.synod.session.SessionsCopy}. */

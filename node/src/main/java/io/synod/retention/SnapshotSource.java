@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.retention;
 
-import io.synod.annotation.Internal;
 import io.synod.machine.MachineState;
 import io.synod.machine.ServiceStates;
 
 /** Takes the snapshots of a state machine, which runs on another thread. Called on the replica's thread. */
-@Internal
 public interface SnapshotSource
 {
     /** Requests a snapshot at a slot that the state machine has not passed yet. */

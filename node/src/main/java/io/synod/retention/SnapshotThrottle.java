@@ -1,13 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.retention;
 
-import io.synod.annotation.Internal;
-
 /**
  * Spaces out the snapshots that the logs of one node take only to delete records. With many such logs, each one deletes
  * later and in larger batches, so the load on the disk does not grow with the number of logs. Thread-safe.
  */
-@Internal
 public final class SnapshotThrottle
 {
     static final long SPACING_NS = 50_000_000L;

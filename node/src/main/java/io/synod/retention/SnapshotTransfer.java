@@ -10,7 +10,6 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-import io.synod.annotation.Internal;
 import io.synod.snapshot.IncomingSnapshot;
 import io.synod.snapshot.SnapshotDamage;
 import io.synod.snapshot.SnapshotHead;
@@ -23,7 +22,6 @@ import io.synod.transport.SnapshotPart;
  * Reads snapshots for peers that request one, and writes the snapshot that this member receives. Runs on a thread that
  * may block on the disk.
  */
-@Internal
 public final class SnapshotTransfer implements AutoCloseable
 {
     private static final int PIECE_LENGTH = 16 << 10;

@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.retention;
 
-import io.synod.annotation.Internal;
-
 /** A task that writes a snapshot. Its additional methods help an executor to schedule and monitor it. */
-@Internal
 public interface SnapshotWork extends Runnable
 {
     /** Whether the state machine applies no commands until this work is done. */

@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.retention;
 
-import io.synod.annotation.Internal;
 import io.synod.protocol.Entry;
 
 /** The operations on a member's journal that truncation needs. Only the replica thread calls them. */
-@Internal
 public interface TruncatableLog
 {
     /** Result of {@link #sequenceAfter} if the entry cannot be read. */

@@ -9,10 +9,10 @@
  *        \------- SnapshotFetch --- SnapshotMailbox -----&gt; SnapshotTransfer ---&gt; SnapshotStore
  *                                                          BackupSender ------/
  * </pre>
- * <dl>
- * <dt>Advanced</dt>
- * <dd>{@link RetentionConfig}</dd>
- * </dl>
+ *
  * May import: clock, machine, feed, io.synod's interfaces, io.synod.snapshot, io.synod.backup, transport, and the core.
  */
+@Internal
 package io.synod.retention;
+
+import io.synod.annotation.Internal;

@@ -83,7 +83,7 @@ final class SecretTest
         final NodeSetup setup = member().secret(NEW).setup();
         final NodeSetup changed = member().secret(OLD).setup();
         Stream.of(
-            setup.toString(),
+            setup.transport().toString(),
             SynodClient.builder(members).secret(NEW).config().toString(),
             setup.values().changesTo(changed.values(), NodeOptions.ofMember()).get(0).message(),
             assertThrows(ConfigException.class, member().secret('"' + NEW + '"')::setup).getMessage(),

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.protocol;
 
+import io.synod.annotation.Internal;
+
 /**
  * The results of {@code Replica.offer}, {@code openSession} and the other proposals. A positive result is a position in
  * the log: a sequence or a slot. A negative result is one of these codes, and means that nothing was appended.
- * <p>
- * This type is public only for compatibility. Applications need not refer to it.
  */
+@Internal
 public final class Proposal
 {
     /** This member is not the leader. Ask the leader. */

@@ -15,10 +15,6 @@
  * <dl>
  * <dt>For most applications</dt>
  * <dd>{@link ConfigException}</dd>
- * <dt>Advanced</dt>
- * <dd>{@link InvariantViolation}</dd>
- * <dt>Only for compatibility</dt>
- * <dd>{@link Proposal}</dd>
  * </dl>
  * May import: failure.
  */

@@ -3,7 +3,6 @@ package io.synod.quorum;
 
 import java.util.Arrays;
 
-import io.synod.annotation.Internal;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Slot;
 
@@ -11,7 +10,6 @@ import io.synod.protocol.Slot;
  * Tracks the last slot that each voter has acknowledged at one ballot, like Raft's {@code matchIndex}. A phase-2 quorum
  * of size q has accepted all slots up to the q-th highest of these values.
  */
-@Internal
 public final class AckTable
 {
     private final CurrentMembership membership;

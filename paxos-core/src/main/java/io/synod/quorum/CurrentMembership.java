@@ -4,7 +4,6 @@ package io.synod.quorum;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-import io.synod.annotation.Internal;
 import io.synod.protocol.Entry;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.MembershipDescriptor;
@@ -15,7 +14,6 @@ import io.synod.protocol.Slot;
  * A decided {@code MEMBERSHIP} entry replaces it (section 11, in {@code docs/internals/protocol-membership.md}). All
  * parts of a replica share one instance, so none can use a stale membership.
  */
-@Internal
 public final class CurrentMembership
 {
     private static final DirectBuffer UNKNOWN = new UnsafeBuffer(new byte[0]);

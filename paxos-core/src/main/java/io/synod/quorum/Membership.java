@@ -7,8 +7,6 @@ import io.synod.protocol.MemberSet;
 /**
  * The members of a log. Voters count toward quorums; learners replicate the log without voting. Both are
  * {@link MemberSet}s.
- * <p>
- * This type is public only for compatibility. Applications need not refer to it.
  *
  * @param epoch    the number of this membership, at least 1.
  * @param voters   the members that vote.

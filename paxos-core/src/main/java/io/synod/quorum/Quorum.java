@@ -6,8 +6,6 @@ import io.synod.protocol.ConfigException;
 /**
  * The quorum sizes of both Paxos phases. Every phase-1 quorum intersects every phase-2 quorum, because
  * {@code phase1 + phase2 > memberCount} (Howard, Malkhi, Spiegelman: "Flexible Paxos", 2016, section 4).
- * <p>
- * This type is public only for compatibility. Applications need not refer to it.
  *
  * @param memberCount the number of voters, from 1 to 64.
  * @param phase1      the number of voters that must promise, from 1 to {@code memberCount}.

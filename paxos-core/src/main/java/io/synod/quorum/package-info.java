@@ -6,10 +6,10 @@
  *   Membership  the voters and learners, and a Quorum: the number of voters that each Paxos phase needs
  *   AckTable    the last slot that each voter has acknowledged, and from these the last slot that a quorum has
  * </pre>
- * <dl>
- * <dt>Only for compatibility</dt>
- * <dd>{@link Membership}, {@link Quorum}</dd>
- * </dl>
+ *
  * May import: protocol.
  */
+@Internal
 package io.synod.quorum;
+
+import io.synod.annotation.Internal;

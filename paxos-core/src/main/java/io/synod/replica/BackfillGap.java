@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.replica;
 
-import io.synod.annotation.Internal;
-
 /**
  * Entries that a member has given up, although a peer may retain them.
  *
@@ -10,7 +8,6 @@ import io.synod.annotation.Internal;
  * @param unreachable the peers that may retain some of the entries, but were unreachable; a set of member ids.
  * @param isDamaged   whether a peer retains the last slot, but has not sent it.
  */
-@Internal
 public record BackfillGap(long throughSlot, long unreachable, boolean isDamaged)
 {
 }

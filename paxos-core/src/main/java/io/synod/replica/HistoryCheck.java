@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.replica;
 
-import io.synod.annotation.Internal;
 import io.synod.port.HistoryInbox;
 import io.synod.port.HistoryOutbox;
 import io.synod.port.Inbox;
@@ -19,7 +18,6 @@ import io.synod.role.KnownVotes;
  * that peer has reported what it knows. Any input may throw a {@link HistoryFault}, after which the replica gets none.
  * Only for the replica's thread. It allocates only at the first contact, and for a report.
  */
-@Internal
 public final class HistoryCheck extends ReplicaPart implements HistoryInbox
 {
     private static final int QUERIES_PER_HEARTBEAT = 4;

@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.replica;
 
-import io.synod.annotation.Internal;
-
 /** Why an input was ignored. Each is a normal event of the protocol: it is counted, not logged. */
-@Internal
 public enum Ignored
 {
     /** The sender is not a peer of this member. */

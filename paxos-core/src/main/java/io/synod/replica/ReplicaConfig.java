@@ -9,8 +9,6 @@ import io.synod.role.Timing;
 
 /**
  * The configuration of a replica.
- * <p>
- * This type is public only for compatibility. Applications need not refer to it.
  *
  * @param memberId   this member's id, which must be in the membership.
  * @param membership voters, learners and quorums.

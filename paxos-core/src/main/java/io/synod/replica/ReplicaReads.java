@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.replica;
 
-import io.synod.annotation.Internal;
 import io.synod.protocol.Proposal;
 import io.synod.role.ReadLease;
 import io.synod.role.ReadRounds;
 
 /** Linearizable reads on the leader, which write nothing to the log. Use only on the replica thread. */
-@Internal
 public final class ReplicaReads
 {
     private final MemberRole memberRole;

@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.replica;
 
-import io.synod.annotation.Internal;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Role;
 import io.synod.protocol.Slot;
 import io.synod.session.LogState;
 
 /** A replica's snapshot operations: copying the log's state, and installing a peer's snapshot. */
-@Internal
 public final class ReplicaSnapshots extends ReplicaPart
 {
     private final MemberRole memberRole;

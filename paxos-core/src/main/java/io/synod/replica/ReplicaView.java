@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.replica;
 
-import io.synod.annotation.Internal;
 import io.synod.protocol.MemberSet;
 import io.synod.quorum.CurrentMembership;
 import io.synod.quorum.Membership;
@@ -11,7 +10,6 @@ import io.synod.role.Acceptor;
  * A replica's state for metrics, tools and checkers. Use only on the replica thread. A <em>chain</em> is the
  * consecutive slots accepted at one ballot; {@link Acceptor} explains chains, staged slots and holes.
  */
-@Internal
 public final class ReplicaView extends ReplicaPart
 {
     private final Acceptor acceptor;

@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.replica;
 
-import io.synod.annotation.Internal;
-
 /** Why a member started a campaign or stepped down. Used only for diagnostics. */
-@Internal
 public enum RoleCause
 {
     /** It has done neither yet. */

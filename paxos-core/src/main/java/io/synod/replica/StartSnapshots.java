@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.replica;
 
-import io.synod.annotation.Internal;
 import io.synod.session.LogState;
 
 /** Chooses the snapshot from which a replica starts. */
-@Internal
 @FunctionalInterface
 public interface StartSnapshots
 {

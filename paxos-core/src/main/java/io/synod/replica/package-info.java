@@ -12,10 +12,10 @@
  *   LocalLog     this member's copy of the log, and the responses that wait for its disk
  *   Heartbeats   periodic status messages to peers
  * </pre>
- * <dl>
- * <dt>Only for compatibility</dt>
- * <dd>{@link ReplicaConfig}</dd>
- * </dl>
+ *
  * May import: role, session, port, quorum, protocol.
  */
+@Internal
 package io.synod.replica;
+
+import io.synod.annotation.Internal;

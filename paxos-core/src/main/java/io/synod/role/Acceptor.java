@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
-import io.synod.annotation.Internal;
 import io.synod.port.AcceptorState;
 import io.synod.port.Journal;
 import io.synod.port.JournalRecords;
@@ -36,7 +35,6 @@ import io.synod.protocol.Verify;
  * {@code chainFrom <= acceptedThrough + 1}. {@code promisedBallot} never decreases, and within one {@code chainBallot}
  * neither do {@code chainFrom} and {@code acceptedThrough}.
  */
-@Internal
 public final class Acceptor implements RecordHandler
 {
     /** How an incoming entry relates to the stored ones. */

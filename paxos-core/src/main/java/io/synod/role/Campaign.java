@@ -3,7 +3,6 @@ package io.synod.role;
 
 import java.util.Arrays;
 
-import io.synod.annotation.Internal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Entry;
 import io.synod.protocol.MemberSet;
@@ -22,7 +21,6 @@ import io.synod.quorum.CurrentMembership;
  * chosen, and are <em>void</em>. The candidate then accepts the recovered values into its own journal in order,
  * fetching the bodies that it lacks. It becomes the leader once the slot {@code recoveryEnd} is stored.
  */
-@Internal
 public final class Campaign
 {
     public enum Stage

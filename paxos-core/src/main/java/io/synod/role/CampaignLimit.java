@@ -1,13 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
-import io.synod.annotation.Internal;
-
 /**
  * Limits the concurrent campaigns of a node's named logs. Without it, a slow node could run so many at once that all of
  * them time out, repeatedly. Used only by the thread that runs the replicas.
  */
-@Internal
 public final class CampaignLimit
 {
     private final int limit;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
-import io.synod.annotation.Internal;
 import io.synod.port.Outbox;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Slot;
@@ -11,7 +10,6 @@ import io.synod.protocol.Slot;
  * the next peer is asked. Slots normally arrive in the leader's <em>stream</em> of accepts. They are fetched if that
  * stream is late, or if it started after them and so left a <em>hole</em>.
  */
-@Internal
 public final class CatchUp
 {
     private static final long NEVER = Long.MIN_VALUE / 2;

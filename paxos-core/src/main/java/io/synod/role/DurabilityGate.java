@@ -3,7 +3,6 @@ package io.synod.role;
 
 import java.util.Arrays;
 
-import io.synod.annotation.Internal;
 import io.synod.port.Outbox;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.PromisePart;
@@ -19,7 +18,6 @@ import io.synod.protocol.Verify;
  *    append --- defer(end position) ---&gt; [ ring ] --- onDurable(position) ---&gt; flush: one cumulative accepted
  * </pre>
  */
-@Internal
 public final class DurabilityGate
 {
     private final int memberId;

@@ -4,7 +4,6 @@ package io.synod.role;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
-import io.synod.annotation.Internal;
 import io.synod.protocol.Entry;
 
 /**
@@ -12,7 +11,6 @@ import io.synod.protocol.Entry;
  * reordered response would cost a timeout, and a member could fetch more slowly than the log grows. This class
  * allocates, but only when a link has reordered or lost an entry.
  */
-@Internal
 public final class EarlyEntries
 {
     private static final int MAX_BYTES = 256 << 10;

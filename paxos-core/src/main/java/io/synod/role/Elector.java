@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
-import io.synod.annotation.Internal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 import io.synod.quorum.CurrentMembership;
@@ -12,7 +11,6 @@ import io.synod.quorum.CurrentMembership;
  * carry that information, so no pre-vote round is needed. A random delay before each campaign makes competing campaigns
  * rare.
  */
-@Internal
 public final class Elector
 {
     /** What a member should do now. */

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
-import io.synod.annotation.Internal;
 import io.synod.port.Outbox;
 import io.synod.protocol.MemberSet;
 
@@ -9,7 +8,6 @@ import io.synod.protocol.MemberSet;
  * Decides when a fetch (a request to a peer for a range of entries) is considered lost. The entries should arrive in
  * order, and the <em>next entry</em> is the first one that is still missing.
  */
-@Internal
 public final class FetchTimer
 {
     /**

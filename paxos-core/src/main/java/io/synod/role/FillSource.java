@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
-import io.synod.annotation.Internal;
 import io.synod.port.Journal;
 import io.synod.port.Outbox;
 import io.synod.protocol.Ballot;
@@ -14,7 +13,6 @@ import io.synod.protocol.Slot;
  * per peer, and sends only a few entries per call of {@link #work}, so as not to delay this member's own work. A peer's
  * new fetch replaces its previous one.
  */
-@Internal
 public final class FillSource
 {
     private static final int ENTRIES_PER_STEP = 8;

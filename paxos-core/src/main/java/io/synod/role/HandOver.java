@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
-import io.synod.annotation.Internal;
-
 /**
  * The state of a leadership transfer (Ongaro, "Consensus: Bridging Theory and Practice", 3.10). The leader stops taking
  * commands, waits until the chosen peer has accepted the whole log, and asks it to campaign. After a timeout, the
  * leader resumes.
  */
-@Internal
 public final class HandOver
 {
     private static final int NOBODY = -1;

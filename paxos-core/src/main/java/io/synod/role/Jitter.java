@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
-import io.synod.annotation.Internal;
-
 /** Random numbers from a seed: SplitMix64 (Steele, Lea, Flood: "Fast Splittable Pseudorandom Number Generators"). */
-@Internal
 public final class Jitter
 {
     private static final long GOLDEN_GAMMA = 0x9e3779b97f4a7c15L;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
-import io.synod.annotation.Internal;
 import io.synod.port.Journal;
 
 /**
@@ -9,7 +8,6 @@ import io.synod.port.Journal;
  * the journal counts as full only after space has been lacking for {@link #LATE_NS}. Space becomes available a whole
  * segment at a time, so the state does not flap on a nearly full disk. Times are nanoseconds on one monotonic clock.
  */
-@Internal
 public final class JournalSpace
 {
     /**

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
-import io.synod.annotation.Internal;
 import io.synod.port.Journal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Entry;
@@ -18,7 +17,6 @@ import io.synod.session.SessionTable;
  * checks the sequence and time against the previous slot, and updates the sessions, the subscriptions' positions and
  * the membership.
  */
-@Internal
 public final class Learner
 {
     private final Journal journal;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
-import io.synod.annotation.Internal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Heartbeat;
 import io.synod.protocol.MemberSet;
@@ -16,7 +15,6 @@ import io.synod.protocol.MemberSet;
  * no timestamps have no estimate, and get the configured intervals. Methods that return a time or a factor also accept
  * {@link MemberSet#NOBODY}.
  */
-@Internal
 public final class LinkTimes
 {
     /** The greatest length of a "short" entry. Sending it takes less than a heartbeat interval, even at 1 Mbit/s. */

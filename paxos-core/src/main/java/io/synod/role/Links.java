@@ -3,7 +3,6 @@ package io.synod.role;
 
 import java.util.Arrays;
 
-import io.synod.annotation.Internal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Heartbeat;
 import io.synod.protocol.MemberSet;
@@ -15,7 +14,6 @@ import io.synod.quorum.CurrentMembership;
  * leader timeout), and the contents of their last heartbeats. A link is <em>good</em> if both members hear each other.
  * Only good links count toward quorum connectivity.
  */
-@Internal
 public final class Links
 {
     private static final int LIMIT = Ballot.MAX_MEMBER_ID + 1;

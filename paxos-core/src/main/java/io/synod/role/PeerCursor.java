@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
-import io.synod.annotation.Internal;
 import io.synod.port.Journal;
 import io.synod.port.Outbox;
 import io.synod.protocol.Entry;
@@ -20,7 +19,6 @@ import io.synod.protocol.Verify;
  * and arrives after everything in flight. If the peer lacks that entry, it responds with a {@code gap} message, which
  * names the slot that it needs.
  */
-@Internal
 public final class PeerCursor
 {
     /**

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
-import io.synod.annotation.Internal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Slot;
 import io.synod.protocol.Verify;
@@ -12,7 +11,6 @@ import io.synod.quorum.CurrentMembership;
  * Phase 2 of one ballot (section 4 of {@code docs/internals/protocol.md}). Assigns slots while the window of undecided
  * slots has capacity, and counts the votes for exactly this ballot.
  */
-@Internal
 public final class Pipeline
 {
     private final Limits limits;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
-import io.synod.annotation.Internal;
 import io.synod.port.Journal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Entry;
@@ -12,7 +11,6 @@ import io.synod.protocol.PromisePart;
  * Produces the parts of a promise (phase 1b) from the journal, one at a time. The log need not be frozen meanwhile.
  * Between two parts, it can change only by gaining fetched entries, and those are already decided.
  */
-@Internal
 public final class PromiseStream
 {
     /**

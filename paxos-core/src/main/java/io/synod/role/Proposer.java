@@ -7,7 +7,6 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-import io.synod.annotation.Internal;
 import io.synod.port.Journal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.BatchDescriptor;
@@ -30,7 +29,6 @@ import io.synod.session.SessionTable;
  * decided or not), because a client may retry before its first attempt is decided. Each {@code make} method returns an
  * entry, or null if the journal is full. The journal adds the entry's checksum later.
  */
-@Internal
 public final class Proposer
 {
     private static final DirectBuffer NO_PRODUCER = new UnsafeBuffer(new byte[0]);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
-import io.synod.annotation.Internal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Pulse;
@@ -11,7 +10,6 @@ import io.synod.protocol.Pulse;
  * heartbeat interval, however many logs there are. The receiver treats a pulse as a repeat of each log's last heartbeat
  * ({@code docs/internals/idle-logs.md}). Used only by the thread that runs the replicas.
  */
-@Internal
 public final class Pulses
 {
     /** The node's callbacks. They must not call back into this class. */

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
-import io.synod.annotation.Internal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 import io.synod.quorum.CurrentMembership;
@@ -15,7 +14,6 @@ import io.synod.quorum.CurrentMembership;
  * A lease must be valid on the monotonic clock, which stops while a machine is suspended, and on the wall clock, which
  * can be set back.
  */
-@Internal
 public final class ReadLease
 {
     /** The clock rates of two members may differ by one part in this many. */

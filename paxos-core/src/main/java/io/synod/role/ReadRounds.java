@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
-import io.synod.annotation.Internal;
 import io.synod.protocol.MemberSet;
 import io.synod.quorum.CurrentMembership;
 
@@ -11,7 +10,6 @@ import io.synod.quorum.CurrentMembership;
  * promised a higher ballot. One round serves all reads that are waiting when it starts, and no round is needed during a
  * {@link ReadLease} (section 12, in {@code docs/internals/protocol-reads.md}).
  */
-@Internal
 public final class ReadRounds
 {
     private final int memberId;

@@ -4,7 +4,6 @@ package io.synod.role;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2LongHashMap;
 
-import io.synod.annotation.Internal;
 import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.Entry;
 
@@ -15,7 +14,6 @@ import io.synod.protocol.Entry;
  * It has two generations, and drops the older one whenever the newer one is full. Subjects are stored as seeded hashes
  * of 64 bits. A collision can only cause a needless conflict, which ends when the writer has read the other command.
  */
-@Internal
 public final class RecentSubjects
 {
     private static final long MULTIPLIER = 0x9e3779b97f4a7c15L;

@@ -1,15 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
-import io.synod.annotation.Internal;
-
 /**
  * The time that a leader writes into its entries: its wall clock, but never earlier than the last entry. If the log is
  * ahead of the clock, time advances at half speed until the clock catches up. If time stood still instead, no state
  * machine timer would fire until the clock caught up. That could take a year, if an earlier leader's clock was a year
  * ahead.
  */
-@Internal
 public final class ReplicatedClock
 {
     private boolean isAhead;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
-import io.synod.annotation.Internal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Heartbeat;
 import io.synod.protocol.MemberSet;
@@ -11,7 +10,6 @@ import io.synod.protocol.MemberSet;
  * repeats of their last heartbeats ({@code docs/internals/idle-logs.md}). Such a heartbeat is called <em>standing</em>.
  * Any thread may create this object; afterwards only the thread that runs the replicas may use it.
  */
-@Internal
 public final class StandingLinks
 {
     private static final int RESENDS_PER_GRACE = 4;

@@ -13,10 +13,10 @@
  *   CatchUp         fetches missing decided slots                  FillSource      sends them to peers that fetch
  *   HandOver        transfer of leadership                         Jitter          random numbers from a seed
  * </pre>
- * <dl>
- * <dt>Advanced</dt>
- * <dd>{@link Limits}, {@link Timing}</dd>
- * </dl>
+ *
  * May import: session, port, quorum, protocol.
  */
+@Internal
 package io.synod.role;
+
+import io.synod.annotation.Internal;

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
+import io.synod.annotation.Internal;
 import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin;
 import io.synod.node.MemberChangeResult;
@@ -18,6 +19,7 @@ import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberStatus;
 
 /** The cluster as etcd clients see it. Its member ids are Synod's plus 1, as 0 means "none" in etcd. Thread-safe. */
+@Internal
 public final class ClusterView
 {
     /** How long the leader's status is cached. Some clients request it with every call. */

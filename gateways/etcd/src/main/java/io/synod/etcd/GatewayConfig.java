@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.ConfigException;
 
 /** The settings of an {@link EtcdGateway}. Instances are immutable: each {@code with} method returns a copy. */
@@ -62,7 +63,10 @@ public final class GatewayConfig
      * Sets the view of the cluster that is reported to clients.
      *
      * @param newCluster by default, the gateway derives it from its log.
+     * @hidden
      */
+    @SuppressWarnings("InvalidBlockTag")
+    @Internal
     public GatewayConfig withCluster(final ClusterView newCluster)
     {
         return with(copy -> copy.cluster = newCluster);

@@ -10,7 +10,7 @@
  * </pre>
  * <dl>
  * <dt>Advanced</dt>
- * <dd>{@link ClusterView}, {@link EtcdGateway}, {@link GatewayConfig}, {@link Tls}</dd>
+ * <dd>{@link EtcdGateway}, {@link GatewayConfig}, {@link Tls}</dd>
  * </dl>
  * May import: {@code io.synod}, {@code io.synod.node}, {@code io.synod.store}, gRPC and etcd's messages.
  */

@@ -6,6 +6,7 @@ import java.util.Map;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
+import io.synod.annotation.Internal;
 import io.synod.node.Options;
 import io.synod.protocol.ConfigException;
 
@@ -19,8 +20,11 @@ import io.synod.protocol.ConfigException;
  * @param keys          Path of a key file from "synod keys". Encrypts and authenticates all traffic.
  * @param secret        The cluster's secret, of at least 32 random characters, in place of a key file.
  * @param options       Any other member or client option, as in an options file. Names ignore case, dots and dashes.
+ * @hidden
  */
 @ConfigurationProperties(prefix = "synod", ignoreUnknownFields = false)
+@SuppressWarnings("InvalidBlockTag")
+@Internal
 public record SynodProperties(
     String members,
     Integer memberId,

@@ -13,7 +13,7 @@
  * <dt>For most applications</dt>
  * <dd>{@link NewTopic}, {@link SynodListener}, {@link SynodTemplate}</dd>
  * <dt>Advanced</dt>
- * <dd>{@link NewLog}, {@link SynodAutoConfiguration}, {@link SynodProperties}</dd>
+ * <dd>{@link NewLog}, {@link SynodAutoConfiguration}</dd>
  * </dl>
  * May import: the API of {@code synod-node}, {@code synod-partitions}, {@code synod-jdbc} and {@code synod-micrometer},
  * {@code io.synod.support}, Micrometer, Jackson and Spring.

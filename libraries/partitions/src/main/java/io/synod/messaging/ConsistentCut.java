@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 
 import io.synod.OrderedLog;
 import io.synod.SynodException;
+import io.synod.annotation.Internal;
 import io.synod.failure.Reason;
 
 /**
@@ -20,7 +21,11 @@ import io.synod.failure.Reason;
  * This class pauses the outboxes of the logs, lets the caller record the last sequence of each log, and resumes them.
  * Messages in flight belong to the cut, and are delivered after a restore. If the caller dies, the pause ends after two
  * seconds. The caller needs the right {@code administer}.
+ *
+ * @hidden
  */
+@SuppressWarnings("InvalidBlockTag")
+@Internal
 public final class ConsistentCut
 {
     private ConsistentCut()

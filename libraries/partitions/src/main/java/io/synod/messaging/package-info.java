@@ -4,7 +4,7 @@
  * {@link io.synod.messaging.Messaging}.
  * <dl>
  * <dt>Advanced</dt>
- * <dd>{@link AtomicAppender}, {@link AtomicBatch}, {@link ConsistentCut}, {@link MessageOutbox}, {@link Messaging},
+ * <dd>{@link AtomicAppender}, {@link AtomicBatch}, {@link MessageOutbox}, {@link Messaging},
  * {@link MessagingMachine}</dd>
  * </dl>
  * May import: the API of the node, {@code io.synod.support}, {@code io.synod.messaging.codec}, {@code

@@ -9,7 +9,11 @@ import io.synod.annotation.Internal;
 /**
  * Runs a {@link StoreMachine} in each named log that was created with {@code withMachine("store")}. Nodes find this
  * kind on the class path, so it need not be registered.
+ *
+ * @hidden
  */
+@SuppressWarnings("InvalidBlockTag")
+@Internal
 public final class StoreKind implements MachineKind
 {
     /** The name of this kind: {@code store}. */

@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,13 +33,8 @@ final class ApiPageTest
     private static final Pattern NESTING =
         Pattern.compile("(?ms)^public record .*^    [a-z ]*(class|enum|interface|record) ");
     private static final String FIRST = "For most applications";
-    private static final String COMPATIBILITY = "Only for compatibility";
-    private static final List<String> TIERS = List.of(FIRST, "Advanced", COMPATIBILITY);
+    private static final List<String> TIERS = List.of(FIRST, "Advanced");
     private static final Pattern LINK = Pattern.compile("\\{@link (\\w+)}");
-    private static final Pattern RETIRED =
-        Pattern.compile("(?m)^(@Deprecated| \\* This type is public only for compatibility)");
-    private static final Pattern DEPRECATED_CALL = Pattern.compile("SynodNode\\.launch|\\bsubscribe\\(" +
-        "((name|position|LogPosition|\"[^\"]*\"), [\\w.]+\\)|[^`\\n]*\\b(codec|Codec\\.\\w+\\(\\)),)");
 
     private static List<String> find(final String pattern, final Path module) throws IOException
     {
@@ -137,10 +131,6 @@ final class ApiPageTest
                 {
                     wrong.add(type + " has the tiers " + tiers + ": list it once in its package-info, under " + TIERS);
                 }
-                else if (tiers.contains(COMPATIBILITY) != RETIRED.matcher(Files.readString(source)).find())
-                {
-                    wrong.add(type + ": its Javadoc and its tier disagree on whether it is only for compatibility");
-                }
             }
         }
         assertEquals("", String.join("\n", wrong));
@@ -163,23 +153,6 @@ final class ApiPageTest
             }
         }
         assertEquals("", String.join("\n", wrong), "change the type's tier in its package-info, or change the guide");
-    }
-
-    /** The manual's programs and fragments are compiled with warnings as errors. This checks the text around them. */
-    @Test
-    void theManualShowsNoDeprecatedOverload() throws IOException
-    {
-        final List<String> shown = new ArrayList<>();
-        try (Stream<Path> docs = Files.walk(ROOT.resolve("docs")))
-        {
-            final Stream<Path> files = Stream.concat(docs, Stream.of(ROOT.resolve("README.md")));
-            for (final Path page : files.filter(file -> file.toString().endsWith(".md")).toList())
-            {
-                DEPRECATED_CALL.matcher(Files.readString(page)).results()
-                    .forEach(call -> shown.add(ROOT.relativize(page) + ": " + call.group()));
-            }
-        }
-        assertEquals(List.of(), shown, "show the replacement that the method's Javadoc names");
     }
 
     private static String tableOf(final String tier) throws IOException

@@ -18,6 +18,8 @@ final class HouseRules
     private static final Pattern REGISTRY_HOST = Pattern.compile("(?i)\\b(repo\\d*|central|registry|plugins|oss)\\." +
         "[a-z0-9.-]*(" + String.join("|", REGISTRIES) + ")[a-z0-9.-]*");
 
+    private static final Pattern DEPRECATION = Pattern.compile("@(java\\.lang\\.)?Deprecated\\b");
+
     private static final Pattern SLEEP = Pattern.compile(
         "\\bThread\\s*\\.\\s*(sleep|onSpinWait)\\b|\\bLockSupport\\s*\\.\\s*park\\w*|\\bTimeUnit\\.\\w+\\.sleep\\b");
     private static final Pattern SWITCHED_OFF = Pattern.compile("@(Disabled|Ignore)\\w*\\b");
@@ -49,6 +51,11 @@ final class HouseRules
         {
             findings.addAll(file.findAll(COMPARED_TEXT, "an error recognized by its text",
                 "use SynodFailure.reason(); for an error of the system, add a method to SystemErrors"));
+        }
+        if (file.isMain() && file.isJava())
+        {
+            findings.addAll(file.findAll(DEPRECATION, "a second way to do one thing",
+                "delete it; if the manual has shown it, keep it, or list the break in the changelog"));
         }
         if (file.isTest())
         {

@@ -56,6 +56,7 @@ class HouseRulesTest
         "an error recognized by its text  | return ex.getMessage().contains(FULL);",
         "an error recognized by its text  | return String.valueOf(ex.getMessage()).endsWith(FULL);",
         "an error recognized by its text  | return FULL.equals(causeOf(ex).getMessage());",
+        "a second way to do one thing     | @Deprecated void old();",
         "unfinished work                  | int i; // TODO later",
     })
     void catchesInTheCore(final String rule, final String badLine)

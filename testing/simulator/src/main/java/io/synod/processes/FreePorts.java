@@ -5,10 +5,17 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.ConfigException;
 import io.synod.testkit.LoopbackPorts;
 
-/** Finds free UDP ports on the loopback address, below the system's ephemeral port range. */
+/**
+ * Finds free UDP ports on the loopback address, below the system's ephemeral port range.
+ *
+ * @hidden
+ */
+@SuppressWarnings("InvalidBlockTag")
+@Internal
 public final class FreePorts
 {
     private FreePorts()

@@ -12,7 +12,7 @@
  * </pre>
  * <dl>
  * <dt>Advanced</dt>
- * <dd>{@link FreePorts}, {@link MachineFactory}, {@link ProcessCluster}</dd>
+ * <dd>{@link MachineFactory}, {@link ProcessCluster}</dd>
  * </dl>
  * May import: {@code io.synod.testkit}, {@code io.synod.node},
  * {@code io.synod.transport.aeron}, {@code io.synod.transport.driver}, {@code io.synod.protocol}, {@code io.synod}.

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.aeron;
 
+import io.synod.annotation.Internal;
+
 /** The threads on which the media driver sends and receives datagrams. */
+@Internal
 public enum DriverMode
 {
     /**

@@ -10,11 +10,13 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.MemberSet;
 
 /** The addresses of all members of a cluster, as in the option {@code members}. Immutable. */
+@Internal
 public final class MemberAddresses
 {
     private static final String FORM = "must be a comma-separated list of id=host:port";

@@ -8,6 +8,7 @@ import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.LogBufferDescriptor;
 import org.agrona.BitUtil;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.ConfigException;
 import io.synod.system.OperatingSystem;
 import io.synod.transport.driver.EmbeddedDriver;
@@ -55,6 +56,7 @@ import io.synod.transport.driver.SealedSockets;
  *                             supported with {@link DriverMode#EXTERNAL}.
  * @param secret               the cluster's secret, in place of a key file; empty for none. It is never printed.
  */
+@Internal
 public record TransportConfig(
     DriverMode driverMode,
     String driverDirectory,

@@ -17,7 +17,7 @@
  * its duty cycle. Only a {@link io.synod.transport.aeron.ResponseLink} may also be used by another thread.
  * <dl>
  * <dt>Advanced</dt>
- * <dd>{@link DriverMode}, {@link MemberAddress}, {@link MemberAddresses}, {@link TransportConfig}</dd>
+ * <dd>{@link MemberAddress}</dd>
  * </dl>
  * May import: driver, transport, client, keys, protocol.
  */

@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.client;
 
+import io.synod.annotation.Internal;
+
 /**
  * A problem that a member has detected in itself.
  *
  * @param ageMs the time since the member detected it.
  * @param cause what the member observed, as in "only 4096 bytes are free".
  */
+@Internal
 public record Alarm(AlarmKind kind, long ageMs, String cause)
 {
     /** Maximum length of a cause in bytes. */

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.client;
 
+import io.synod.annotation.Internal;
+
 /**
  * The kinds of alarm, with the wording that log messages and {@code synod doctor} use. The ordinal is the wire
  * encoding, so add new kinds at the end.
  */
+@Internal
 public enum AlarmKind
 {
     /** An alarm kind that only a later release knows. Only its cause is known. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.client;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.Ballot;
 import io.synod.transport.FieldRules;
 
@@ -8,12 +9,11 @@ import static io.synod.transport.FieldRules.require;
 
 /**
  * The log to which a frame between a client and a member belongs.
- * <p>
- * This type is public only for compatibility. Applications need not refer to it.
  *
  * @param clusterId any value but 0, so that zeroed memory belongs to no cluster.
  * @param groupId the log within the cluster, from 0.
  */
+@Internal
 public record ClientIdentity(long clusterId, int groupId)
 {
     public ClientIdentity

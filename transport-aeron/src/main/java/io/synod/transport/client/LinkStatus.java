@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.client;
 
+import io.synod.annotation.Internal;
+
 /**
  * What a member has measured on its link to a peer. The counters restart when the link is opened again.
  *
@@ -15,6 +17,7 @@ package io.synod.transport.client;
  *                           less than {@code transport.socketBufferLength}; otherwise 0.
  * @param offloadedBytes     the bytes sent with several datagrams per system call, or {@link #NO_OFFLOAD}.
  */
+@Internal
 public record LinkStatus(
     int peerId,
     long roundTripNs,

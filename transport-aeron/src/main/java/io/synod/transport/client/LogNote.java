@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.client;
 
+import io.synod.annotation.Internal;
+
 /**
  * Something that a member reports about one named log.
  *
@@ -8,13 +10,20 @@ package io.synod.transport.client;
  * @param text  what the member has observed; for a note about a reader, which reader it is.
  * @param value for {@link Kind#LAG}, the number of commands that the reader has yet to process; for
  *              {@link Kind#READER_STOPPED}, the number of partitions in which it has stopped; otherwise 0.
+ * @hidden
  */
+@SuppressWarnings("InvalidBlockTag")
+@Internal
 public record LogNote(Kind kind, String log, String text, long value)
 {
     /** The maximum length of a name or a text. */
     public static final int MAX_LENGTH = 256;
 
-    /** The kinds of note, the most serious first. A client skips kinds that were added in a later release. */
+    /**
+     * The kinds of note, the most serious first. A client skips kinds that were added in a later release.
+     *
+     * @hidden
+     */
     public enum Kind
     {
         /** Fewer than a majority of the log's replicas are reachable. */

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.client;
 
+import io.synod.annotation.Internal;
+
 /**
  * How much of the log a member retains, and its disk usage.
  *
@@ -15,6 +17,7 @@ package io.synod.transport.client;
  * @param missedSnapshots  the number of snapshots that have been due since the last successful one.
  * @param snapshotOutcome  the outcome of the last snapshot attempt.
  */
+@Internal
 public record LogStatus(
     long firstSequence,
     long snapshotSlot,

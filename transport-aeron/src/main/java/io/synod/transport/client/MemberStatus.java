@@ -64,16 +64,40 @@ public final class MemberStatus
     /** The membership's version number, starting at 1. */
     public int epoch = 1;
 
-    /** How much of the log the member retains; null if it was not sent. */
+    /**
+     * How much of the log the member retains; null if it was not sent.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag")
+    @Internal
     public LogStatus log;
 
-    /** The state of the member's key file; null if it has none. */
+    /**
+     * The state of the member's key file; null if it has none.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag")
+    @Internal
     public KeyStatus keys;
 
-    /** The member's summary of the named logs; null without the option {@code namedLogs}. */
+    /**
+     * The member's summary of the named logs; null without the option {@code namedLogs}.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag")
+    @Internal
     public NamedLogsStatus namedLogs;
 
-    /** Zones and the largest named logs; empty without the option {@code namedLogs}. */
+    /**
+     * Zones and the largest named logs; empty without the option {@code namedLogs}.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag")
+    @Internal
     public PlacementStatus placement = PlacementStatus.EMPTY;
 
     /**
@@ -84,7 +108,13 @@ public final class MemberStatus
 
     private Map<MachineVersion, VersionDetails> versionDetails = Map.of();
 
-    /** The problems that the member has detected in itself. */
+    /**
+     * The problems that the member has detected in itself.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag")
+    @Internal
     public List<Alarm> alarms = new ArrayList<>();
 
     /** The highest ballot that the member has promised. */
@@ -164,7 +194,13 @@ public final class MemberStatus
     /** This member's view of every member, including itself. */
     public final List<Peer> peers = new ArrayList<>();
 
-    /** The member's links to the peers that it has reached. */
+    /**
+     * The member's links to the peers that it has reached.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag")
+    @Internal
     public final List<LinkStatus> links = new ArrayList<>();
 
     /** Returns more about some of the {@link #versions}. */

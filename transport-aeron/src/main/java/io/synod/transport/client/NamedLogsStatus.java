@@ -3,6 +3,8 @@ package io.synod.transport.client;
 
 import java.util.List;
 
+import io.synod.annotation.Internal;
+
 /**
  * A member's summary of the named logs. It is at most a second old, and its size does not depend on the number of logs.
  *
@@ -16,6 +18,7 @@ import java.util.List;
  * @param bytes         the size of the replicas' journals and snapshots.
  * @param notes         the most serious problems and the greatest lags, in the logs that the client may use.
  */
+@Internal
 public record NamedLogsStatus(
     int logs,
     int moving,

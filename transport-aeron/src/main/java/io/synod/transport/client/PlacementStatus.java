@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
+import io.synod.annotation.Internal;
+
 /**
  * What a member knows about zones, and about the disk space of its named logs. It is at most five seconds old.
  *
@@ -14,6 +16,7 @@ import java.util.function.Predicate;
  *                the client may use are listed.
  * @param growth  how fast the files of all named logs on this member grow, in bytes per second.
  */
+@Internal
 public record PlacementStatus(Map<Integer, String> zones, List<ZoneRisk> risks, List<LogSize> largest, long growth)
 {
     /** No zones and no files. */

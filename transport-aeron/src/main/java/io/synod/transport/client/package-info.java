@@ -15,12 +15,8 @@
  * </pre>
  * <dl>
  * <dt>Advanced</dt>
- * <dd>{@link Alarm}, {@link AlarmKind}, {@link KeyStatus}, {@link LinkStatus}, {@link LogNote}, {@link LogSize},
- * {@link LogStatus}, {@link MachineVersion}, {@link MemberChange}, {@link MemberOrder}, {@link MemberStatus},
- * {@link NamedLogsStatus}, {@link PlacementStatus}, {@link SnapshotAnswer}, {@link SnapshotOutcome},
- * {@link ZoneRisk}</dd>
- * <dt>Only for compatibility</dt>
- * <dd>{@link ClientIdentity}</dd>
+ * <dd>{@link MachineVersion}, {@link MemberChange}, {@link MemberOrder}, {@link MemberStatus}, {@link SnapshotAnswer},
+ * {@link SnapshotOutcome}</dd>
  * </dl>
  * May import: codecs, protocol, and the classes of transport that are common to all frames.
  */
