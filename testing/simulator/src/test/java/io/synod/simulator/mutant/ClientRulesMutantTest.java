@@ -12,6 +12,7 @@ import io.synod.scripts.LastingOutcomesTest;
 import io.synod.scripts.SessionDoubtTest;
 
 /** Breaks the rules of clients that the simulator does not run; see {@link TestScript}. */
+@Tag("mutants-log")
 @Tag("once")
 @Tag("slow")
 final class ClientRulesMutantTest

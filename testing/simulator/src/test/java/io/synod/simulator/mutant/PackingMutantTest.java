@@ -10,6 +10,7 @@ import org.junit.jupiter.api.TestFactory;
 import io.synod.scripts.PackedBatchTest;
 
 /** Breaks each rule of packed batches. */
+@Tag("mutants-log")
 @Tag("once")
 @Tag("slow")
 class PackingMutantTest

@@ -22,6 +22,7 @@ import io.synod.scripts.PeerGateTest;
 import io.synod.scripts.RecordedJournalTest;
 
 /** Breaks rules that unit tests check; see {@link TestScript}. */
+@Tag("mutants-log")
 @Tag("once")
 @Tag("slow")
 final class ScriptedMutantTest
