@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -129,6 +130,21 @@ class SynodXaTest
             .database(Bank.MARIADB, Taps.resources(Bank.source(bank.mariaDb.url()), tapOf(Bank.MARIADB)))
             .leaseTtl(Duration.ofMinutes(10)).scanInterval(Duration.ofMillis(200)).maxConnections(2).start();
         manager = xa.transactionManager();
+    }
+
+    @Test
+    void aConsumerKeepsItsFilter() throws Exception
+    {
+        assertEquals(1, xa.position("billing", client.filter("a", "b")).get().nextSequence());
+        assertEquals(1, xa.position("billing", client.filter("b", "a")).get().nextSequence());
+
+        for (final OrderedLog other : List.of(client.filter("a"), client))
+        {
+            assertTrue(assertThrows(ExecutionException.class, xa.position("billing", other)::get).getMessage()
+                .contains("another filter"));
+        }
+        store.delete(new BranchKeys(xa.application()).filter("billing")).get();
+        assertEquals(1, xa.position("billing", client).get().nextSequence());
     }
 
     @Test
