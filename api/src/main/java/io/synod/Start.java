@@ -104,9 +104,10 @@ public final class Start
     }
 
     /**
-     * Returns a start at the first retained command whose time is at or after the given time. A command's time comes
-     * from the leader's clock, and never decreases along the log. A time before the oldest retained command starts at
-     * that command. For a time in the future, the subscription delivers nothing until the log reaches that time.
+     * Returns a start at the first command whose time is at or after the given time. A command's time comes from the
+     * leader's clock, and never decreases along the log. If retention may have deleted such a command, the reader fails
+     * with {@link LogTruncatedException}, but a consumer group starts at the oldest retained record. For a time in the
+     * future, the subscription delivers nothing until the log reaches that time.
      *
      * @param time the earliest time of a command to deliver.
      */

@@ -70,6 +70,12 @@ public final class JournalReader implements AutoCloseable
         return index.firstSlotKept();
     }
 
+    /** Returns a time that no entry before {@link #firstSlotKept} exceeds; {@link Long#MAX_VALUE} if none is known. */
+    public long latestTimeBefore(final long firstSlotKept)
+    {
+        return index.latestTimeBefore(firstSlotKept);
+    }
+
     /** Unmaps truncated files to free their disk space. A thread that rarely reads should call this periodically. */
     public void releaseTruncated()
     {

@@ -322,6 +322,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
             return false;
         }
         final int point = findPoint(throughSlot, neededPosition);
+        slots.onTruncationPoint(truncationPoints.decidedThrough(point), truncationPoints.timeNs(point));
         dropThrough(truncationPoints.lastSlot(point));
         tail.paddings.removeBefore(truncationPoints.basePosition(point));
         segments.truncate(truncationPoints.basePosition(point));

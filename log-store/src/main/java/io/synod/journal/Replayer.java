@@ -113,6 +113,8 @@ final class Replayer
         {
             isBegun = true;
             records.dropThrough(RecordDescriptor.firstSequence(buffer, offset));
+            records.slots.onTruncationPoint(
+                RecordDescriptor.slot(buffer, offset), RecordDescriptor.timeNs(buffer, offset));
             handler.onStateRecord(stateAt(buffer, offset));
         }
         else if (RecordDescriptor.hasBody(kind))

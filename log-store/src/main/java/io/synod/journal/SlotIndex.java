@@ -22,11 +22,17 @@ final class SlotIndex implements AutoCloseable
     /** The bit of a cell that marks the record's body as damaged. */
     static final long FAULTY = 1;
 
+    /** A decided slot, and its time, which no earlier slot exceeds. */
+    private record Decided(long slot, long timeNs)
+    {
+    }
+
     final SlotMemory memory;
     private final int pageShift;
     private final int pageMask;
     private volatile SlotPages pages = SlotPages.NONE;
     private volatile long firstSlotKept = Slot.FIRST;
+    private volatile Decided atTruncation = new Decided(Slot.NONE, Long.MAX_VALUE);
     private long lastSlot = Slot.NONE;
     private int faultyCount;
 
@@ -58,6 +64,19 @@ final class SlotIndex implements AutoCloseable
         {
             lastSlot = lastSlotBelow(slot);
         }
+    }
+
+    /** Notes the last slot that was decided at the point where the journal is truncated. */
+    void onTruncationPoint(final long decidedThrough, final long timeNs)
+    {
+        atTruncation = new Decided(decidedThrough, timeNs);
+    }
+
+    /** See {@link JournalReader#latestTimeBefore}. Any thread may call this. */
+    long latestTimeBefore(final long slot)
+    {
+        final Decided known = atTruncation;
+        return known.slot >= slot - 1 ? known.timeNs : Long.MAX_VALUE;
     }
 
     /** Truncates all slots up to and including this one, and releases their pages. */

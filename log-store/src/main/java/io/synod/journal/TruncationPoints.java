@@ -106,6 +106,16 @@ final class TruncationPoints
         return fields.getLong(i * FIELDS + LAST_SLOT);
     }
 
+    long decidedThrough(final int i)
+    {
+        return fields.getLong(i * FIELDS + DECIDED);
+    }
+
+    long timeNs(final int i)
+    {
+        return fields.getLong(i * FIELDS + TIME);
+    }
+
     long basePosition(final int i)
     {
         return fields.getLong(i * FIELDS + END) - 1 >> shift << shift;

@@ -58,6 +58,25 @@ class TruncationTest
     }
 
     @Test
+    void knowsTheTimeOfTheLastTruncatedSlot()
+    {
+        assertTrue(journal.truncate(SLOTS / 2, Long.MAX_VALUE));
+        journal.syncer().makeSegment(1);
+        final long first = journal.firstSlotKept();
+        for (int life = 0; life < 2; life++)
+        {
+            try (JournalReader reader = journal.newReader())
+            {
+                // The mark before each slot has that slot's number as its time.
+                assertEquals(first, reader.latestTimeBefore(first));
+                assertEquals(Long.MAX_VALUE, reader.latestTimeBefore(first + 1));
+            }
+            reopen();
+            journal.replay(new Replayed(journal));
+        }
+    }
+
+    @Test
     void keepsThePositionThatIsNeeded()
     {
         final long needed = journal.tailPosition() / 2;

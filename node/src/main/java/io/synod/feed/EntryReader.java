@@ -41,6 +41,12 @@ public interface EntryReader
         return 1;
     }
 
+    /** A time that no entry before {@link #firstSlotKept} exceeds; {@link Long#MAX_VALUE} if none is known. */
+    default long latestTimeBefore(final long firstSlotKept)
+    {
+        return Long.MAX_VALUE;
+    }
+
     /**
      * Unmaps truncated files, which use disk space as long as this reader maps them. Call this when there is nothing to
      * read; reading further has the same effect.

@@ -44,15 +44,31 @@ public final class TimeSearch
                 limit = middle;
             }
         }
-        result = sequence;
+        result = sequence > 1 ? sequence : afterEarlierTruncated(reader, decidedThrough, probe);
+    }
+
+    /** Returns the first remaining sequence if all truncated commands are known to be earlier, and otherwise 1. */
+    private long afterEarlierTruncated(final EntryReader reader, final long decidedThrough, final Entry probe)
+    {
+        final long first = reader.firstSlotKept();
+        if (reader.latestTimeBefore(first) >= timeNs)
+        {
+            return 1;
+        }
+        if (first <= decidedThrough)
+        {
+            return reader.readHeader(first, probe) ? probe.firstSequence() : 1;
+        }
+        final long sequence = reader.firstSequenceKept();
+        return reader.firstSlotKept() == first ? sequence : 1;
     }
 
     /**
      * Returns the sequence that follows the last entry before the time, or 0 until the search has run. All commands
      * below the result are earlier than the time.
      * <p>
-     * If no remaining entry is before the time, the result is 1, and not the first remaining sequence. Truncated
-     * commands might also be at or after the time, and another member might still have them.
+     * If truncated commands may be at or after the time, the result is 1, and not the first remaining sequence. The
+     * reader then fails, unless another member still has them.
      */
     public long result()
     {

@@ -25,6 +25,7 @@ final class TimeSearchTest
         /** The first sequence of each slot, and of the slot after the last. */
         private final long[] sequences;
         private int firstSlot;
+        private boolean knowsTruncatedTime;
         private double damageChance;
         private double truncationChance;
 
@@ -62,6 +63,18 @@ final class TimeSearchTest
             return firstSlot;
         }
 
+        @Override
+        public long latestTimeBefore(final long firstSlotKept)
+        {
+            return knowsTruncatedTime ? timesNs[(int)firstSlotKept - 1] : Long.MAX_VALUE;
+        }
+
+        @Override
+        public long firstSequenceKept()
+        {
+            return sequences[firstSlot];
+        }
+
         /** The first slot at or after a time, as if nothing were truncated. */
         private int scan(final long timeNs)
         {
@@ -80,6 +93,22 @@ final class TimeSearchTest
         assertEquals(0, search.result());
         search.run(reader, decidedThrough);
         return search.result();
+    }
+
+    @Test
+    void startsAfterTruncatedCommandsOnlyIfAllAreEarlier()
+    {
+        for (long seed = 1; seed <= SEEDS; seed++)
+        {
+            final Log log = new Log(seed);
+            log.knowsTruncatedTime = true;
+            for (long timeNs = 0; timeNs <= log.timesNs[log.slots] + 1; timeNs++)
+            {
+                final int slot = log.scan(timeNs);
+                final long expected = slot >= log.firstSlot ? log.sequences[slot] : 1;
+                assertEquals(expected, search(log, log.slots, timeNs), "seed " + seed + ", time " + timeNs);
+            }
+        }
     }
 
     @Test

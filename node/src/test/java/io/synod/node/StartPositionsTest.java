@@ -272,20 +272,20 @@ final class StartPositionsTest
 
             for (final OrderedLog log : List.of(node, client))
             {
-                for (final Start start : List.of(Start.oldest(), Start.time(Instant.EPOCH)))
-                {
-                    final long warnings = logged.count(SKIPPED);
-                    final long sequence = firstFrom(log, start);
-                    assertTrue(logged.count(SKIPPED) > warnings, start + " warns");
-                    assertTrue(sequence >= oldest);
-                    assertThrows(LogTruncatedException.class, () -> firstFrom(node, Start.sequence(sequence - 1)));
-                }
+                final long warnings = logged.count(SKIPPED);
+                final long sequence = firstFrom(log, Start.oldest());
+                assertTrue(logged.count(SKIPPED) > warnings);
+                assertTrue(sequence >= oldest);
+                assertThrows(LogTruncatedException.class, () -> firstFrom(node, Start.sequence(sequence - 1)));
+                assertThrows(LogTruncatedException.class, () -> firstFrom(log, Start.time(Instant.EPOCH)));
+                assertTrue(firstFrom(log.allowGaps(gap -> {}), Start.time(Instant.EPOCH)) >= oldest);
                 for (final Start start : List.of(Start.now(), Start.beginning()))
                 {
                     assertThrows(LogTruncatedException.class, () -> first(log.subscribe("early", start, handler)));
                 }
             }
-            assertTrue(first(client.subscribe("old", Start.time(Instant.EPOCH), handler)).sequence() >= oldest);
+            assertThrows(
+                LogTruncatedException.class, () -> first(client.subscribe("old", Start.time(Instant.EPOCH), handler)));
             for (final OrderedLog log : List.of(node, client))
             {
                 final String name = log.getClass().getSimpleName();

@@ -157,8 +157,9 @@ final class LogCommandsTest
         Processes.await("the log is truncated", () ->
         {
             synod(0, "append --log short --quiet --file " + lines);
-            return synod(0, "tail --log short --limit 1").contains("truncated");
+            return synod(0, "tail --log short --from first --limit 1").contains("truncated");
         });
+        assertHolds(synod(1, "tail --log short"), "or --from first");
         assertHolds(synod(0, "tail --log orders"), "pear");
         synod(0, "log drop short");
     }

@@ -81,7 +81,8 @@ abstract class Source<R>
     {
         final OrderedLog log = log(partition);
         final Offset offset = Positions.of(log, start);
-        final boolean acceptsLoss = start.kind() == Start.Kind.OLDEST || start.kind() == Start.Kind.TIME;
+        final boolean acceptsLoss =
+            start.kind() == Start.Kind.OLDEST || start.kind() == Start.Kind.TIME && isCompacted();
         if (!acceptsLoss || !offset.isStart() || !Positions.hasReached(log, 2, Positions.TIMEOUT.toNanos()))
         {
             return offset;

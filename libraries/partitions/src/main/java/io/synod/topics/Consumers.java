@@ -73,6 +73,12 @@ final class Consumers
     /** Returns the start offsets. {@link Start#oldest} needs no lookup, so it works for leaderless partitions. */
     private static List<GroupOffset> offsetsOf(final Topic topic, final Start start) throws InterruptedException
     {
+        if (start.kind() == Start.Kind.TIME && !topic.isCompacted())
+        {
+            // Unlike a group, this consumer fails if retention may have deleted records since that time.
+            return topic.offsetsOf(topic.allPartitions(), start).stream()
+                .map(found -> GroupOffset.of(found.logId(), Math.max(1, found.sequence()))).toList();
+        }
         return start.kind() != Start.Kind.OLDEST ? topic.offsetsOf(topic.allPartitions(), start) :
             IntStream.range(0, topic.partitions())
             .mapToObj(each -> GroupOffset.of(topic.partitionLog(each).logId(), GroupKeys.BEGINNING)).toList();

@@ -49,7 +49,7 @@ public record Starts(OrderedLog log, Supplier<RemoteClient> clients, int memberI
         {
             return log.subscribe(Start.sequence(sequence), handler);
         }
-        final Start from = sequence == 1 ? Start.oldest() : Start.sequence(sequence);
+        final Start from = Start.sequence(sequence);
         return new FromTime(timeNs(start), handler, filter -> log.subscribe(from, filter));
     }
 
@@ -74,8 +74,7 @@ public record Starts(OrderedLog log, Supplier<RemoteClient> clients, int memberI
     private Subscription open(final String name, final Start start, final long sequence, final CommandHandler handler)
     {
         final Subscription subscription = log.subscribe(name, sequence, handler);
-        final boolean acceptsLoss = start.kind() == Start.Kind.OLDEST || start.kind() == Start.Kind.TIME;
-        if (acceptsLoss && subscription instanceof NamedSubscription named)
+        if (start.kind() == Start.Kind.OLDEST && subscription instanceof NamedSubscription named)
         {
             named.allowOldest();
         }

@@ -49,6 +49,12 @@ public record JournalEntries(JournalReader journal, LongSupplier firstSequence, 
     }
 
     @Override
+    public long latestTimeBefore(final long firstSlotKept)
+    {
+        return journal.latestTimeBefore(firstSlotKept);
+    }
+
+    @Override
     public long firstSequenceKept()
     {
         return firstSequence.getAsLong();

@@ -75,6 +75,12 @@ public final class RevocableReader implements EntryReader, AutoCloseable
     }
 
     @Override
+    public long latestTimeBefore(final long firstSlotKept)
+    {
+        return entries.latestTimeBefore(firstSlotKept);
+    }
+
+    @Override
     public long firstSequenceKept()
     {
         return entries.firstSequenceKept();

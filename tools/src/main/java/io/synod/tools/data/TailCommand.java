@@ -66,7 +66,7 @@ public final class TailCommand extends ClientCommand
     @Option(
         names = "--from",
         paramLabel = "N",
-        description = "Starts at this sequence number. Default: first, which is 1 unless the log was truncated.")
+        description = "Starts at this sequence number, or with 'first' at the oldest retained command. Default: 1.")
     private String from;
 
     @Option(
@@ -179,7 +179,7 @@ public final class TailCommand extends ClientCommand
     {
         if (from == null || FIRST.equals(from))
         {
-            return TailRun.FIRST_KEPT;
+            return from == null && since == null ? 1 : TailRun.FIRST_KEPT;
         }
         try
         {

@@ -73,7 +73,7 @@ final class RestoreTopic extends TopicProcedure
         final List<List<String>> partitions = new ArrayList<>();
         for (int partition = 0; partition < count; partition++)
         {
-            partitions.add(rig.synod("tail --log " + topic + "/" + partition + TIMEOUT).lines()
+            partitions.add(rig.synod("tail --log " + topic + "/" + partition + " --from first" + TIMEOUT).lines()
                 .filter(COMMAND.asMatchPredicate()).toList());
         }
         return partitions;
