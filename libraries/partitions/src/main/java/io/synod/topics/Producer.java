@@ -8,8 +8,10 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.IntSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 import io.synod.Codec;
 import io.synod.OrderedLog;
@@ -37,9 +39,11 @@ import io.synod.topics.format.RecordFormat;
 public final class Producer<T>
 {
     private final Topic topic;
+    private final UnaryOperator<Throwable> explain = this::explain;
     private final Codec<T> codec;
     /** Null unless this producer compresses. */
     private final CompressedSends compressed;
+    private volatile List<Function<Long, RecordId>> ids = List.of();
     private final AtomicInteger nextUnkeyed = new AtomicInteger(ThreadLocalRandom.current().nextInt());
 
     Producer(final Topic topic, final Codec<T> codec)
@@ -104,7 +108,7 @@ public final class Producer<T>
     public CompletableFuture<RecordId> sendBinary(final byte[] key, final T value, final Map<String, String> headers)
         throws InterruptedException
     {
-        return send(() -> encodeBinary(key, value, headers), () -> partitionOfUnsent(key, OptionalInt.empty()));
+        return send(() -> encodeBinary(key, value, headers), key, OptionalInt.empty());
     }
 
     /**
@@ -114,11 +118,12 @@ public final class Producer<T>
      */
     public CompletableFuture<RecordId> send(final ProducerRecord<T> record) throws InterruptedException
     {
-        return send(() -> encode(record), () -> partitionOfUnsent(record.key(), record.partition()));
+        return send(() -> encode(record), record.key(), record.partition());
     }
 
-    private CompletableFuture<RecordId> send(final Supplier<EncodedRecord> encoder, final IntSupplier unsentPartition)
-        throws InterruptedException
+    /** The key and the chosen partition say where the record leaves a gap if it cannot be encoded. */
+    private CompletableFuture<RecordId> send(
+        final Supplier<EncodedRecord> encoder, final byte[] key, final OptionalInt chosen) throws InterruptedException
     {
         final EncodedRecord record;
         try
@@ -127,11 +132,11 @@ public final class Producer<T>
         }
         catch (final IllegalArgumentException ex)
         {
-            return unencoded(topic.trackerOf(unsentPartition.getAsInt()), ex);
+            return unencoded(topic.trackerOf(partitionOfUnsent(key, chosen)), ex);
         }
         catch (final SynodException ex)
         {
-            return topic.trackerOf(unsentPartition.getAsInt()).refuse(topic.explained(ex));
+            return topic.trackerOf(partitionOfUnsent(key, chosen)).refuse(topic.explained(ex));
         }
         try
         {
@@ -156,8 +161,26 @@ public final class Producer<T>
         {
             first = commands.size() == 1 ? log.append(commands.get(0)) : log.appendAll(commands);
         }
-        return CommandTracker.translate(first, sequence -> new RecordId(partition, sequence),
-            failure -> failure instanceof SynodException ended ? topic.explained(ended) : failure);
+        return CommandTracker.translate(first, idsOf(partition), explain);
+    }
+
+    /** The functions are kept, so that no record allocates one. A race only creates some again. */
+    private Function<Long, RecordId> idsOf(final int partition)
+    {
+        final List<Function<Long, RecordId>> known = ids;
+        if (partition < known.size())
+        {
+            return known.get(partition);
+        }
+        final List<Function<Long, RecordId>> more = IntStream.range(0, Math.max(partition + 1, 2 * known.size()))
+            .<Function<Long, RecordId>>mapToObj(each -> sequence -> new RecordId(each, sequence)).toList();
+        ids = more;
+        return more.get(partition);
+    }
+
+    private Throwable explain(final Throwable failure)
+    {
+        return failure instanceof SynodException ended ? topic.explained(ended) : failure;
     }
 
     /** The partition in which a record that cannot be sent leaves a gap; 0 if the record has no valid one. */

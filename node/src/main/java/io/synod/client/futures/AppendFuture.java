@@ -4,10 +4,12 @@ package io.synod.client.futures;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -58,9 +60,29 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
     }
 
     /** The future that the application has instead of the one that it translates. */
-    private record Translation<T, U>(
-        AppendFuture<U> future, Function<T, U> value, UnaryOperator<Throwable> failure, AtomicBoolean isClaimed)
+    private static final class Translation<T, U>
     {
+        @SuppressWarnings("rawtypes")
+        private static final AtomicIntegerFieldUpdater<Translation> CLAIMS =
+            AtomicIntegerFieldUpdater.newUpdater(Translation.class, "claims");
+
+        private final AppendFuture<U> future;
+        private final Function<T, U> value;
+        private final UnaryOperator<Throwable> failure;
+        volatile int claims;
+
+        Translation(final AppendFuture<U> future, final Function<T, U> value, final UnaryOperator<Throwable> failure)
+        {
+            this.future = future;
+            this.value = value;
+            this.failure = failure;
+        }
+
+        boolean claim()
+        {
+            return CLAIMS.compareAndSet(this, 0, 1);
+        }
+
         void complete(final T result, final Throwable reason)
         {
             try
@@ -85,8 +107,9 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
     int answerLength;
 
     /**
-     * Null at first. It then becomes the result itself, or an {@link Awaited} if the result is null or a failure, or if
-     * a thread waits. The first outcome wins, even if the application sets it by completing or cancelling this future.
+     * Null at first, or the only thread that waits. It then becomes the result itself, or an {@link Awaited} if the
+     * result is null or a failure, or if several threads wait. The first outcome wins, even if the application sets
+     * it by completing or cancelling this future.
      */
     private volatile Object state;
     private final Owner owner;
@@ -108,7 +131,7 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
     public <U> CompletableFuture<U> translate(final Function<T, U> value, final UnaryOperator<Throwable> failure)
     {
         final AppendFuture<U> translated = new AppendFuture<>(attention, Owner.NONE);
-        translation = new Translation<>(translated, value, failure, new AtomicBoolean());
+        translation = new Translation<>(translated, value, failure);
         if (super.isDone())
         {
             completeTranslation();
@@ -122,7 +145,7 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
 
     private void completeTranslation()
     {
-        if (translation != null && translation.isClaimed.compareAndSet(false, true))
+        if (translation != null && translation.claim())
         {
             final Throwable reason = failure();
             translation.complete(reason == null ? awaitResult() : null, reason);
@@ -148,10 +171,57 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
         {
             outcome().completeExceptionally(failure);
         }
-        else if (value == null || !STATE.compareAndSet(this, null, value))
+        else if (value == null || value instanceof Thread || !replaceOpen(value))
         {
             outcome().complete(value);
         }
+    }
+
+    private static boolean isOpen(final Object state)
+    {
+        return state == null || state instanceof Thread;
+    }
+
+    /** Replaces a state that is neither an outcome nor an {@link Awaited}, and wakes the thread that waits. */
+    private boolean replaceOpen(final Object next)
+    {
+        for (Object current = state; isOpen(current); current = state)
+        {
+            if (STATE.compareAndSet(this, current, next))
+            {
+                LockSupport.unpark((Thread)current);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Lets the first thread wait without allocating, until the state changes, it is interrupted, or the time is up.
+     * Returns the time that is left. A fork-join pool must know that its thread blocks, so that one waits as usual.
+     */
+    private long waitAlone(final long timeoutNs)
+    {
+        final Thread self = Thread.currentThread();
+        if (state != null || ForkJoinTask.inForkJoinPool() || !STATE.compareAndSet(this, null, self))
+        {
+            return timeoutNs;
+        }
+        final long startNs = System.nanoTime();
+        long leftNs = timeoutNs;
+        while (state instanceof Thread && !self.isInterrupted() && leftNs > 0)
+        {
+            if (timeoutNs == Long.MAX_VALUE)
+            {
+                LockSupport.park(this);
+            }
+            else
+            {
+                LockSupport.parkNanos(this, leftNs);
+            }
+            leftNs = timeoutNs - (System.nanoTime() - startNs);
+        }
+        return leftNs;
     }
 
     /** The result, if it was set without an {@link Awaited}; otherwise null. */
@@ -159,16 +229,16 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
     private T plainResult()
     {
         final Object current = state;
-        return current instanceof Awaited<?> ? null : (T)current;
+        return current instanceof Awaited<?> || isOpen(current) ? null : (T)current;
     }
 
     /** Allocates, so the usual paths try {@link #plainResult} first. */
     @SuppressWarnings("unchecked") // The state has this future's type.
     private CompletableFuture<T> outcome()
     {
-        if (state == null)
+        if (isOpen(state))
         {
-            STATE.compareAndSet(this, null, new Awaited<T>());
+            replaceOpen(new Awaited<T>());
         }
         final T plain = plainResult();
         return plain == null ? (Awaited<T>)state : CompletableFuture.completedFuture(plain);
@@ -272,6 +342,7 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
         owner.onWaiting(1);
         try
         {
+            waitAlone(Long.MAX_VALUE);
             final T plain = plainResult();
             return plain == null ? outcome().get() : plain;
         }
@@ -287,8 +358,9 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
         owner.onWaiting(1);
         try
         {
+            final long leftNs = waitAlone(unit.toNanos(timeout));
             final T plain = plainResult();
-            return plain == null ? outcome().get(timeout, unit) : plain;
+            return plain == null ? outcome().get(leftNs, TimeUnit.NANOSECONDS) : plain;
         }
         finally
         {
@@ -303,6 +375,7 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
         owner.onWaiting(1);
         try
         {
+            waitAlone(Long.MAX_VALUE);
             return awaitResult();
         }
         finally
@@ -342,7 +415,7 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
     public boolean isDone()
     {
         final Object current = state;
-        return current instanceof Awaited<?> awaited ? awaited.isDone() : current != null;
+        return current instanceof Awaited<?> awaited ? awaited.isDone() : !isOpen(current);
     }
 
     @Override

@@ -1,10 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client.futures;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 
+import org.agrona.concurrent.YieldingIdleStrategy;
 import org.junit.jupiter.api.Test;
 
 import io.synod.client.aeron.WaitCause;
@@ -38,6 +45,59 @@ final class AppendFutureTest
         future.runCallbacks();
         assertEquals(6, callback.get());
         assertEquals(1, room.availablePermits());
+    }
+
+    /** Returns what a thread has got, once it waits for the future. */
+    private CompletableFuture<Object> startWaiting(final Callable<Object> wait, final List<Thread> threads)
+    {
+        final CompletableFuture<Object> got = new CompletableFuture<>();
+        final Thread thread = new Thread(() ->
+        {
+            try
+            {
+                got.complete(wait.call());
+            }
+            catch (final Exception ex)
+            {
+                got.complete(ex.getClass());
+            }
+        });
+        thread.start();
+        while (LockSupport.getBlocker(thread) == null && !got.isDone())
+        {
+            YieldingIdleStrategy.INSTANCE.idle();
+        }
+        threads.add(thread);
+        return got;
+    }
+
+    @Test
+    void theOnlyWaiterAllocatesNothing() throws Exception
+    {
+        final List<Thread> threads = new ArrayList<>();
+        final CompletableFuture<Object> got = startWaiting(future::get, threads);
+        assertSame(future, LockSupport.getBlocker(threads.get(0)));
+        assertFalse(future.isDone());
+
+        future.settle(5L, null);
+
+        assertEquals(5L, got.get(1, TimeUnit.MINUTES));
+    }
+
+    @Test
+    void everyWaiterEndsAtItsTimeoutItsInterruptOrTheOutcome() throws Exception
+    {
+        final List<Thread> threads = new ArrayList<>();
+        final CompletableFuture<Object> interrupted = startWaiting(future::get, threads);
+        final CompletableFuture<Object> second = startWaiting(future::join, threads);
+        threads.get(0).interrupt();
+        assertEquals(InterruptedException.class, interrupted.get(1, TimeUnit.MINUTES));
+        final AppendFuture<Long> never = new AppendFuture<>(AppendFuture.Owner.NONE, () -> WaitCause.NONE);
+        assertThrows(TimeoutException.class, () -> never.get(1, TimeUnit.MILLISECONDS));
+
+        future.settle(5L, null);
+
+        assertEquals(5L, second.get(1, TimeUnit.MINUTES));
     }
 
     @Test
