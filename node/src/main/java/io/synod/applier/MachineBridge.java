@@ -2,7 +2,6 @@
 package io.synod.applier;
 
 import java.util.function.BooleanSupplier;
-import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 
 import org.agrona.DirectBuffer;
@@ -63,10 +62,9 @@ public final class MachineBridge implements MachinePort
     private long tickedSlot;
 
     /**
-     * @param versions     returns the schema version of a peer, or a negative number if that is not known.
-     * @param requireLevel returns whether all members of the cluster have reached a schema version, and if so, keeps
-     *                     older ones out.
-     * @param hasLease     reads the clocks again, and returns whether the replica's read lease is valid.
+     * @param versions       returns the schema version of a peer, or a negative number if that is not known.
+     * @param isLevelCurrent returns whether all members of the cluster run this release.
+     * @param hasLease       reads the clocks again, and returns whether the replica's read lease is valid.
      */
     public MachineBridge(
         final ApplierMailbox mailbox,
@@ -75,7 +73,7 @@ public final class MachineBridge implements MachinePort
         final PeerIdentity identity,
         final FrameSink sink,
         final IntUnaryOperator versions,
-        final IntPredicate requireLevel,
+        final BooleanSupplier isLevelCurrent,
         final BooleanSupplier hasLease)
     {
         this.mailbox = mailbox;
@@ -93,7 +91,7 @@ public final class MachineBridge implements MachinePort
         watch = new MachineWatch(
             mailbox, replica, (connectionId, nonce) -> service.machineAnswers().onQueryRunning(connectionId, nonce));
         skips = new SkipExchange(mailbox, replica.view(), identity, sink);
-        rollout = new VersionRollout(mailbox, replica, identity, sink, versions, requireLevel);
+        rollout = new VersionRollout(mailbox, replica, identity, sink, versions, isLevelCurrent);
     }
 
     /** Whether frames with this template id are for {@link #onFrame}. */

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.applier;
 
-import java.util.function.IntPredicate;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntUnaryOperator;
 
 import io.synod.machine.VersionedPart;
@@ -43,7 +43,7 @@ public final class VersionRollout extends VersionReplies
     private final Replica replica;
     private final ReplicaView view;
     private final IntUnaryOperator schemaVersions;
-    private final IntPredicate requireLevel;
+    private final BooleanSupplier isLevelCurrent;
     private final VersionTally[] tallies;
     private final MigrationGate migrations;
 
@@ -71,13 +71,13 @@ public final class VersionRollout extends VersionReplies
         final PeerIdentity identity,
         final FrameSink sink,
         final IntUnaryOperator schemaVersions,
-        final IntPredicate requireLevel)
+        final BooleanSupplier isLevelCurrent)
     {
         super(identity, sink, mailbox.versions(), mailbox.isActivationAutomatic());
         this.mailbox = mailbox;
         this.replica = replica;
         this.schemaVersions = schemaVersions;
-        this.requireLevel = requireLevel;
+        this.isLevelCurrent = isLevelCurrent;
         view = replica.view();
         tallies = mailbox.versions().stream().map(VersionTally::new).toArray(VersionTally[]::new);
         migrations = new MigrationGate(mailbox, replica);
@@ -288,7 +288,7 @@ public final class VersionRollout extends VersionReplies
                 return false;
             }
         }
-        return requireLevel.test(UPGRADED_SCHEMA);
+        return isLevelCurrent.getAsBoolean();
     }
 
     private int propose(final VersionTally tally)

@@ -110,12 +110,6 @@ public record Probes(String clusterName, Map<Integer, Probe.Result> results, Set
         return results.getOrDefault(member.memberId(), Probe.Result.SILENT).reach() == Probe.Reach.REFUSED;
     }
 
-    /** Whether nothing came back from a member's address, as when the member ignores the credentials. */
-    public boolean isSilent(final MemberAddress member)
-    {
-        return results.getOrDefault(member.memberId(), Probe.Result.SILENT).reach() == Probe.Reach.SILENT;
-    }
-
     /**
      * The finding that the members belong to another cluster. Returns null if none replied, or if any of them has the
      * expected cluster name.

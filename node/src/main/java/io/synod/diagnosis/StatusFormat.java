@@ -104,11 +104,6 @@ public final class StatusFormat
         return role < 0 || role >= roles.length ? "?" : roles[(int)role].name().toLowerCase(Locale.ROOT);
     }
 
-    public static String release(final MemberStatus status)
-    {
-        return status.release.isEmpty() ? "0.0.2 or older" : status.release;
-    }
-
     /**
      * Whether the disk-full alarm is raised. The status flag {@code isJournalFull} would miss a follower's full disk,
      * because a follower rejects no commands.

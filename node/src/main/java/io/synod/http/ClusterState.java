@@ -117,7 +117,7 @@ final class ClusterState
             return member;
         }
         member.put("role", StatusFormat.role(answer));
-        member.put("release", StatusFormat.release(status));
+        member.put("release", status.release);
         member.put("decided", status.decidedSequence);
         member.put("lag", decided - status.decidedSequence);
         member.put("commandsPerSecond", pace.commandsPerSecond());

@@ -125,7 +125,7 @@ final class ReplicaState
         machine = mailbox == null ? new NoMachine(replica, service.machineAnswers(), identity, peers) :
             new MachineBridge(
                 mailbox, replica, service, identity, peers, peerAdapter::versionOf,
-                version -> member.wiring().level().get() >= version, this::hasLease);
+                member.wiring().level()::isCurrent, this::hasLease);
         final ReplicaParts parts = new ReplicaParts(replica, current, service, membership, retention, machine);
         status = new ReplicaStatus(member, parts, () -> peerAdapter.refused() + requestAdapter.refused());
         services.connect(parts, status);

@@ -116,7 +116,7 @@ final class ClusterWatch implements Supplier<ClusterView>, AutoCloseable
         }
         catch (final IllegalStateException ex)
         {
-            // A leader older than 0.1.0 may be unable to list the subscriptions. The rest of the page is still useful.
+            // The leader may be unable to list the subscriptions. The rest of the page is still useful.
             return null;
         }
     }

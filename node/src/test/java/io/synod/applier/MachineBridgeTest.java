@@ -36,7 +36,7 @@ final class MachineBridgeTest
         // No peers and no clients.
         return new MachineBridge(
             mailbox, cluster.replica(0), null, new PeerIdentity(new MemberIdentity(7, 0, 0), 1, 1, digests), null,
-            peer -> -1, level -> true, () -> false);
+            peer -> -1, () -> true, () -> false);
     }
 
     private void work(final MachineBridge host, final int milliseconds)

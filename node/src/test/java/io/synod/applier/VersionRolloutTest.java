@@ -100,7 +100,7 @@ final class VersionRolloutTest
         mailbox.snapshots().onApplied(Long.MAX_VALUE);
         rollout = new VersionRollout(mailbox, cluster.replica(leader), identityOf(leader),
             (to, head, headLength, body, offset, length) -> receive(to, head, headLength), id -> schemaVersions[id],
-            level -> level <= featureLevel);
+            () -> featureLevel >= 8);
     }
 
     private static PeerIdentity identityOf(final int memberId)

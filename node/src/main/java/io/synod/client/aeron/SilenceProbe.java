@@ -60,10 +60,8 @@ record SilenceProbe(String clusterName, TransportConfig transport)
             CompletableFuture.supplyAsync(() -> ask(address, keys), task -> Daemon.start("synod-client-probe", task))));
         final List<Finding> findings = probes.stream().map(CompletableFuture::join).toList();
         final Kind kind = findings.stream().map(Finding::kind).min(Comparator.naturalOrder()).orElseThrow();
-        final boolean isIgnored = keys != null && findings.stream().anyMatch(each -> each.kind() == Kind.IGNORING);
         return explain(kind, wasServed, findings.stream()
-            .filter(finding -> finding.kind() == kind).map(Finding::text).collect(Collectors.joining("; ")) +
-            (isIgnored ? keys.party().noteOnOlderMembers() : ""));
+            .filter(finding -> finding.kind() == kind).map(Finding::text).collect(Collectors.joining("; ")));
     }
 
     private WaitCause explain(final Kind kind, final boolean wasServed, final String found)

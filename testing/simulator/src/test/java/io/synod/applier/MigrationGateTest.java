@@ -141,7 +141,7 @@ public final class MigrationGateTest
         member = memberId;
         rollout = new VersionRollout(mailbox, cluster.replica(member), identityOf(member),
             (to, head, headLength, body, offset, length) -> receive(to, head, headLength),
-            id -> 8, level -> true);
+            id -> 8, () -> true);
     }
 
     private static PeerIdentity identityOf(final int memberId)

@@ -15,7 +15,7 @@ import io.synod.transport.aeron.MemberAddress;
 import io.synod.transport.keys.Keys;
 
 /** Probes the members to explain why a command got no response. It names a cause only if the probes prove it. */
-public record TimeoutDiagnosis(List<MemberAddress> members, Probes probes, String noteOnCredentials)
+public record TimeoutDiagnosis(List<MemberAddress> members, Probes probes)
 {
     /** Probes the members once. This takes about a second for each member that ignores the probe. */
     public static TimeoutDiagnosis probe(final ClientConfig config)
@@ -25,13 +25,12 @@ public record TimeoutDiagnosis(List<MemberAddress> members, Probes probes, Strin
         try
         {
             final Keys keys = Credentials.read(config.transport());
-            return new TimeoutDiagnosis(members, Probes.ask(config.clusterName(), keys, members),
-                keys == null ? "" : keys.party().noteOnOlderMembers());
+            return new TimeoutDiagnosis(members, Probes.ask(config.clusterName(), keys, members));
         }
         catch (final ConfigException ex)
         {
             // The key file has become unreadable since the command started. That must not change the exit code.
-            return new TimeoutDiagnosis(members, Probes.NONE, "");
+            return new TimeoutDiagnosis(members, Probes.NONE);
         }
     }
 
@@ -54,8 +53,7 @@ public record TimeoutDiagnosis(List<MemberAddress> members, Probes probes, Strin
     public String causeOr(final String hint)
     {
         final boolean areSomeDown = !probes.areAnyAnswered() && members.stream().anyMatch(probes::isRefused);
-        return cause().orElse((areSomeDown ? notListening() + "; " + hint : hint) +
-            (members.stream().anyMatch(probes::isSilent) ? noteOnCredentials : ""));
+        return cause().orElse(areSomeDown ? notListening() + "; " + hint : hint);
     }
 
     private String notListening()

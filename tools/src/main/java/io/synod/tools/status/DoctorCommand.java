@@ -99,7 +99,7 @@ public final class DoctorCommand extends ClientCommand
         }
         final PrintWriter out = out();
         final TimeoutDiagnosis diagnosis = new TimeoutDiagnosis(now.stream().map(Answer::address).toList(),
-            Probes.ask(current.clusterName(), Credentials.read(current.transport()), now, timeoutNs), "");
+            Probes.ask(current.clusterName(), Credentials.read(current.transport()), now, timeoutNs));
         final int exitCode = report(before, now, diagnosis, current, out);
         new VersionDiagnosis(now).notes().forEach(note -> out.println("note: " + note));
         RetainedCommands.note(now).ifPresent(note -> out.println("note: " + note));

@@ -86,7 +86,7 @@ final class StatusTable
     {
         final Map<String, Long> membersOf = new TreeMap<>();
         answers.stream().filter(answer -> answer.status() != null).forEach(answer -> membersOf.merge(
-            StatusFormat.release(answer.status()), MemberSet.of(answer.address().memberId()), (a, b) -> a | b));
+            answer.status().release, MemberSet.of(answer.address().memberId()), (a, b) -> a | b));
         membersOf.forEach((release, members) -> out.println(
             "release " + release + (membersOf.size() == 1 ? "" : " on " + MemberSet.toString(members))));
     }

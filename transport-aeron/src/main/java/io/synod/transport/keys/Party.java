@@ -330,13 +330,6 @@ public final class Party
         }
     }
 
-    /** Returns a hint for a timeout message: older members silently ignore the grant form. Empty for the other form. */
-    public String noteOnOlderMembers()
-    {
-        return hasGrantForm() ? ". Members before release 0.2.0 ignore credentials with these grants: upgrade all " +
-            "members, or issue credentials with --may" : "";
-    }
-
     /** Returns the bytes that identify this party in datagrams and in key derivation. */
     byte[] encode()
     {

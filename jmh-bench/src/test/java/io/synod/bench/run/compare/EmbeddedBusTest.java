@@ -38,7 +38,7 @@ final class EmbeddedBusTest
     }
 
     @Test
-    void eachRatioStandsBesideThatOfTheOlderRelease()
+    void eachRatioStandsBesideThatOfThePreviousRelease()
     {
         add(JvmFlags.DEFAULT, "embedded", 300);
         add(JvmFlags.DEFAULT, "embedded-1.1.0", 100);

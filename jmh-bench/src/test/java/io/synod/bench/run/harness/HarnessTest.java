@@ -20,7 +20,7 @@ final class HarnessTest
     private Path directory;
 
     @Test
-    void anOlderReleaseGetsNoClassOrProviderOfThisOne() throws IOException
+    void anPreviousReleaseGetsNoClassOrProviderOfThisOne() throws IOException
     {
         final List<String> names = List.of(
             "io/synod/bench/load/MemberMain.class", "META-INF/services/io.synod.bench.system.Contender",

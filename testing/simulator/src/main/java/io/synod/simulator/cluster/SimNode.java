@@ -45,7 +45,7 @@ public final class SimNode extends SimPart implements ClientProcess
     public long configuredMembers;
     public StartRules startRules = StartRules.DEFAULT;
     public DataVolume volume = DataVolume.UNKNOWN;
-    public boolean isOlderRelease;
+    public boolean isPreviousRelease;
     /** The command that this node named when it last reported different states. */
     public long divergedAt;
     /** The peers that get no heartbeats from this node, but all else. */

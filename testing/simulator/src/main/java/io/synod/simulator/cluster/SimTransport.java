@@ -79,8 +79,8 @@ final class SimTransport implements NodeTransport, PeerLinks, ClientStreams
             return false;
         }
         final byte[] joined = SimStream.join(head, headLength, body, offset, length);
-        final boolean isOlder = node.isOlderRelease || node.nodes.all.get(to).isOlderRelease;
-        final byte[] frame = isOlder ? OlderRelease.convert(joined) : joined;
+        final boolean isOlder = node.isPreviousRelease || node.nodes.all.get(to).isPreviousRelease;
+        final byte[] frame = isOlder ? PreviousRelease.convert(joined) : joined;
         if (frame == null)
         {
             return true;

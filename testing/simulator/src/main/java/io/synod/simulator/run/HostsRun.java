@@ -104,7 +104,7 @@ public final class HostsRun
         final StartRules rules = new StartRules(false, false, isMajorityEnough && older == null, 0);
         for (final CatalogNode node : whole.machines)
         {
-            node.node.isOlderRelease = node.node == older;
+            node.node.isPreviousRelease = node.node == older;
             mount(node.node, true);
             final long delayNs = random.chance(0.3) ? random.between(0, 6 * SECOND_NS) : 0;
             whole.events.after(delayNs, () -> node.install(founders, rules));
@@ -125,7 +125,7 @@ public final class HostsRun
             random.pick(members()).node.crash(random.exponential(SECOND_NS));
             awaitCompleteness();
             older.crash(0);
-            older.isOlderRelease = false;
+            older.isPreviousRelease = false;
             older = null;
         }
         await("N3", "the feature level does not rise", () -> members().stream()

@@ -10,9 +10,9 @@ import io.synod.transport.FrameChecksum;
 import io.synod.transport.HeadWriter;
 
 /** Makes a node pass for the previous release, whose messages differ only in their version. */
-final class OlderRelease
+final class PreviousRelease
 {
-    private OlderRelease()
+    private PreviousRelease()
     {
     }
 
