@@ -50,7 +50,7 @@ public interface Appender extends AutoCloseable
     long CONDITION_TOO_OLD = -14;
     /** The condition's sequence is beyond the end of the log, or a restore has lost the command of its position. */
     long CONDITION_BEYOND_END = -15;
-    /** The request has a subject or a condition, and not all members are known to run release 1.1.0 or later. */
+    /** The members run a release that is too old for this client, or for the request's condition. */
     long UNSUPPORTED = -16;
     /** The command was not sent, because the outcome of an earlier one is unknown. */
     long AFTER_GAP = -17;
@@ -182,9 +182,9 @@ public interface Appender extends AutoCloseable
             case (int)CONDITION_BEYOND_END -> "nothing was appended, because the log does not have the command that " +
                 "the condition names. Pass a LogPosition, or the last sequence that you have read. If you did, it is " +
                 "from another log, or a restore has lost commands: read the log again";
-            case (int)UNSUPPORTED -> "nothing was appended, because subjects and conditions need release 1.1.0 on " +
-                "all members, and a condition with a LogPosition needs 2.0.0: upgrade or remove each member that is " +
-                "older, or whose release is not known yet";
+            case (int)UNSUPPORTED -> "nothing was appended, because this client needs release 1.1.0 on all members, " +
+                "and a condition with a LogPosition needs 2.0.0: upgrade or remove each member that is older, or " +
+                "whose release is not known yet";
             case (int)AFTER_GAP -> "the command was not sent, because an earlier one may be missing from the log: " +
                 "check that one, and send the commands again in their order";
             case (int)NOT_PERMITTED -> "the log's state machine does not allow this command with the client's " +

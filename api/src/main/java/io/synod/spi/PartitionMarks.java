@@ -12,7 +12,7 @@ import io.synod.support.BackgroundLog;
 
 /**
  * The properties that describe one partition of a topic, unlike those that all its partitions share. Their keys contain
- * the partition's number, so they mean nothing in another partition to which release 0.2.0 has copied the options.
+ * the partition's number, so they mean nothing in another partition to which the options were copied.
  *
  * @param log     the name of the partition's log.
  * @param options the log's options.
@@ -22,7 +22,6 @@ public record PartitionMarks(String log, LogOptions options)
     private static final String CUT = "cut";
     private static final String DELETED = "deleted";
     private static final String LARGE = "large";
-    private static final String FORMATS = "formats";
     private static final Pattern INDEX = Pattern.compile("[0-9]{1,4}");
     private static final Pattern SEQUENCE = Pattern.compile("[0-9]{1,18}");
     private static final Pattern LOG_AND_SEQUENCE = Pattern.compile("([0-9]{1,9}):([0-9]{1,18})");
@@ -107,7 +106,7 @@ public record PartitionMarks(String log, LogOptions options)
         return options.withProperty(key(DELETED), logId + ":" + sequence);
     }
 
-    /** Whether the log may have records in fragments. Release 0.3.0 has stored those without this mark. */
+    /** Whether the log may have records in fragments. Some stored logs have them without this mark. */
     public boolean hasLargeRecords()
     {
         return property(LARGE).isPresent();
@@ -116,21 +115,6 @@ public record PartitionMarks(String log, LogOptions options)
     public LogOptions withLargeRecords()
     {
         return withFlag(LARGE);
-    }
-
-    /** Whether the log may have formats of release 0.3.0: batches, large records, transactions or compacted records. */
-    public boolean hasNewFormats()
-    {
-        final boolean storesBatches = options.machine().isEmpty() && options.property(ReservedProperties.BATCHES)
-            .map(Boolean::parseBoolean).orElse(options.property(ReservedProperties.KAFKA_ID).isPresent());
-        return storesBatches || options.machine().equals(Optional.of(ReservedProperties.COMPACTED_KIND)) ||
-            hasLargeRecords() || property(FORMATS).isPresent();
-    }
-
-    /** Returns options with which the partition {@linkplain #hasNewFormats has new formats}. */
-    public LogOptions withNewFormats()
-    {
-        return hasNewFormats() ? options : withFlag(FORMATS);
     }
 
     private LogOptions withFlag(final String name)

@@ -15,8 +15,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
@@ -56,7 +54,6 @@ import io.synod.ProducerOptions;
 import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.kafka.protocol.Apis;
-import io.synod.spi.PartitionMarks;
 import io.synod.testing.LocalCluster;
 import io.synod.topics.Topics;
 import io.synod.topics.format.TopicLogs;
@@ -64,7 +61,6 @@ import io.synod.topics.format.TopicLogs;
 import static io.synod.kafka.Wire.batch;
 import static io.synod.kafka.Wire.idempotent;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -485,32 +481,6 @@ class RecordRequestsTest
 
         assertEquals("RECORD_LIST_TOO_LARGE", send(batch(values(30, 100_000))));
         assertEquals("0", send(batch("next")));
-    }
-
-    private boolean hasNewFormats() throws Exception
-    {
-        return PartitionMarks.of(cluster.node(0).logs().find(topic + "/0").get().orElseThrow()).hasNewFormats();
-    }
-
-    @Test
-    void aTransactionRaisesTheReaderLevel() throws Exception
-    {
-        send(batch("a"));
-        assertFalse(hasNewFormats());
-        final KafkaProducer<String, String> producer = cluster.producer("transactional.id", topic);
-        producer.initTransactions();
-        producer.beginTransaction();
-        producer.send(new ProducerRecord<>(topic, "b")).get();
-        assertTrue(hasNewFormats());
-        producer.commitTransaction();
-    }
-
-    @Test
-    void theReaderLevelStaysWhenBatchesAreSwitchedOff() throws Exception
-    {
-        storeBatches(true);
-        Topics.on(cluster.node(0).logs()).alter(topic, options -> TopicLogs.withBatches(options, false)).get();
-        assertTrue(hasNewFormats());
     }
 
     @Test

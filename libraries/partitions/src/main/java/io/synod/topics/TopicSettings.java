@@ -67,10 +67,7 @@ record TopicSettings(TopicAssembly assembly)
             {
                 throw assembly.droppedMeanwhile();
             }
-            // A partition that stops storing batches still has the earlier ones.
-            final LogOptions changed = change.apply(options);
-            return TopicLogs.storesBatches(options) ?
-                new PartitionMarks(listed.name(), changed).withNewFormats() : changed;
+            return change.apply(options);
         });
     }
 

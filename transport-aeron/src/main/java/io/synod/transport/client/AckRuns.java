@@ -2,7 +2,6 @@
 package io.synod.transport.client;
 
 import io.synod.annotation.Internal;
-import io.synod.protocol.Verify;
 
 /**
  * The sequences (positions in the log's order of commands) assigned to a session's acknowledged requests. They are
@@ -32,22 +31,6 @@ public final class AckRuns
         durability = newDurability;
         size = 0;
         return this;
-    }
-
-    /**
-     * Adds the next request. Its id must be one above the previous request's id, and its sequence must be greater.
-     * Returns false, and adds nothing, if it needs a new run and there are already {@link #MAX_RUNS}.
-     */
-    public boolean add(final long requestId, final long sequence)
-    {
-        final int last = size - 1;
-        if (last >= 0 && firstSequences[last] + requests[last] == sequence)
-        {
-            Verify.that(firstRequestIds[last] + requests[last] == requestId, "acks without gaps", requestId, sequence);
-            requests[last]++;
-            return true;
-        }
-        return addRun(requestId, sequence, 1);
     }
 
     /** Adds a run of at least one request. Returns false if there are already {@link #MAX_RUNS} runs. */

@@ -38,7 +38,6 @@ import io.synod.kafka.transactions.Permit;
 import io.synod.kafka.transactions.Sender;
 import io.synod.messaging.AtomicAppender;
 import io.synod.role.Limits;
-import io.synod.spi.PartitionMarks;
 import io.synod.topics.compaction.Compaction;
 import io.synod.topics.format.TransactionTag;
 
@@ -186,14 +185,7 @@ public final class ProduceApi implements AutoCloseable
         {
             throw Errors.TOPIC_AUTHORIZATION_FAILED.exception();
         }
-        return request.data().transactionalId() == null ?
-            topics.partition(name, index) : topics.partition(name, index).thenCompose(this::readyForTransactions);
-    }
-
-    /** Makes the members refuse readers that cannot read transactions, unless they do so already. */
-    private CompletableFuture<Partition> readyForTransactions(final Partition partition)
-    {
-        return topics.mark(partition, PartitionMarks::withNewFormats).thenApply(marked -> partition);
+        return topics.partition(name, index);
     }
 
     private void submit(final Request<ProduceRequestData> request, final Part part)
