@@ -4,7 +4,8 @@
     peer.xml: nothing is given a new meaning, what is new goes to the end of a block with sinceVersion, golden bytes pin
     it, and a reader takes blocks by the length that stands in the frame.
 
-    Requests have ids 1 to 20, 45 to 47, 54, 55 and 58 to 60, answers 21 to 40, 44, 48 and 50 to 53; the data of subscriptions has ids 41 to 43 and a separate
+    Requests have ids 1 to 20, 45 to 47, 54, 55, 58 to 60 and 62, answers 21 to 40, 44, 48, 50 to 53, 56, 57, 61 and 63.
+    The data of subscriptions has ids 41 to 43 and a separate
     stream, so that a client that is slow to read commands still gets its acknowledgements.
 
     Members and clients speak versions 6 (release 1.1.0) and 7. Both refuse lower versions: see ClientVersions.
@@ -108,15 +109,23 @@
         <data name="name" id="3" type="body" description="1 to 64 printable ASCII characters without blanks"/>
     </sbe:message>
 
+    <sbe:message name="SaveStart" id="62" sinceVersion="7" description="As SavePosition, for a new name's start that the log has not reached">
+        <field name="nonce" id="1" type="int64" description="Comes back in the answer"/>
+        <field name="sequence" id="2" type="Sequence" description="Where it starts; none if it starts at a time"/>
+        <field name="timeNs" id="3" type="int64" description="The replicated time at which it starts; 0 with a sequence"/>
+        <data name="name" id="4" type="body" description="As in SavePosition"/>
+    </sbe:message>
+
     <sbe:message name="AskPosition" id="14" description="Asks for the position of the next name in ascending order">
         <field name="nonce" id="1" type="int64" description="Comes back in the answer"/>
         <data name="after" id="2" type="body" description="Names up to this one are left out; empty for the first one"/>
     </sbe:message>
 
     <sbe:message name="AskBackup" id="15" description="Wants a copy of the log; comes as BackupParts">
-        <field name="backupId" id="1" type="int64" description="The client's own; comes with the parts"/>
+        <field name="backupId" id="1" type="int64" description="The client's own, or 0 without a copy; comes with the parts"/>
         <field name="leastSlot" id="2" type="int64" description="The copy must reach it; the member waits for it"/>
         <field name="bytesPerSecond" id="3" type="int64" description="No more than that, from 65536"/>
+        <field name="kind" id="4" type="int32" sinceVersion="7" description="0 copy, 1 provisional copy, 2 confirmation, 3 hold: see BackupKind"/>
     </sbe:message>
 
     <sbe:message name="TakeSnapshot" id="12" description="Wants a snapshot of this member; repeated until it is written">
@@ -185,6 +194,16 @@
         </group>
     </sbe:message>
 
+    <sbe:message name="Rejected" id="63" sinceVersion="7" description="In place of Acks: requests whose rejection is decided">
+        <field name="sessionId" id="1" type="SessionId" description="Whose"/>
+        <field name="firstRequestId" id="2" type="RequestId" description="The others follow without gaps"/>
+        <field name="sequence" id="3" type="Sequence" description="Of the conflicting command, the limit or the substitute; one more for each next request"/>
+        <field name="requests" id="4" type="int32" description="How many, from 1"/>
+        <field name="reason" id="5" type="int32" description="0 conflict, 1 condition too old, 2 condition beyond the end, 3 not permitted, 4 limit reached"/>
+        <field name="isReplaced" id="6" type="int32" description="1 if the log has a substitute; only for reasons 3 and 4"/>
+        <field name="durability" id="7" type="int32" description="1 flushed, 2 written"/>
+    </sbe:message>
+
     <sbe:message name="Expected" id="24" description="A request could not be taken: this is the one that could be">
         <field name="sessionId" id="1" type="SessionId" description="Whose"/>
         <field name="requestId" id="2" type="RequestId" description="The leader would take it next"/>
@@ -192,7 +211,7 @@
 
     <sbe:message name="SessionClosed" id="25" description="The session is not open">
         <field name="sessionId" id="1" type="SessionId" description="Which"/>
-        <field name="reason" id="2" type="int32" description="1 closed, 2 expired, 3 unknown here"/>
+        <field name="reason" id="2" type="int32" description="1 closed, 2 expired, 3 unknown here, 4 an atomic append is too long"/>
     </sbe:message>
 
     <sbe:message name="SessionExpired" id="61" sinceVersion="7" description="In place of SessionClosed, if the member knows what the session has stored">

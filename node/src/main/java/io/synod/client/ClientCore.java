@@ -17,6 +17,7 @@ import io.synod.transport.client.AnswerPart;
 import io.synod.transport.client.MachineMethod;
 import io.synod.transport.client.MemberState;
 import io.synod.transport.client.SessionEnd;
+import io.synod.transport.upgrade.PreviousClientSchema;
 
 /**
  * A client's connection to all members. It opens and closes the session, if there is one, and routes the members'
@@ -42,10 +43,7 @@ public final class ClientCore extends MemberCore
     private LongLongConsumer onSession = (formation, sessionId) -> {};
     /** The producer under whose name sessions are opened; null for an ordinary client. */
     private ProducerCore producer;
-    /**
-     * Whether the leader closed a producer's session without being asked to. It does that only to reject an atomic
-     * append that is too large for one entry.
-     */
+    /** Whether the last session has ended with {@link SessionEnd#TOO_LONG}. */
     private boolean wasAtomicRejected;
     private long knownChanges;
 
@@ -447,7 +445,9 @@ public final class ClientCore extends MemberCore
         final boolean awaitsLeader = commands.isInDoubt() && memberId != members.leader();
         if (session == sessionId() && !(reason == SessionEnd.UNKNOWN && awaitsLeader))
         {
-            endSession(reason);
+            final boolean isTooLong = PreviousClientSchema.mayMeanTooLong(members.versionOf(memberId), reason) &&
+                commands.size() > 0 && commands.refusalOfFirst() == 0;
+            endSession(isTooLong ? SessionEnd.TOO_LONG : reason);
         }
     }
 
@@ -475,19 +475,10 @@ public final class ClientCore extends MemberCore
 
     private void endSession(final int reason)
     {
-        wasAtomicRejected = rejectsAtomicAppend(reason);
+        wasAtomicRejected = reason == SessionEnd.TOO_LONG;
         sender.end();
         sessionRequest.renew();
         commands.onSessionEnded();
-    }
-
-    /**
-     * Whether the end of the session means that an atomic append is too long, for which there is no message. That is so
-     * if the session was closed with commands pending, and this client did not close it to drop one of them.
-     */
-    private boolean rejectsAtomicAppend(final int reason)
-    {
-        return reason == SessionEnd.CLOSED && commands.size() > 0 && commands.refusalOfFirst() == 0;
     }
 
     @Override

@@ -2,6 +2,7 @@
 package io.synod.client;
 
 import io.synod.protocol.Ballot;
+import io.synod.transport.client.ClientVersions;
 import io.synod.transport.client.ClusterMembers;
 import io.synod.transport.client.MachineMethod;
 
@@ -17,6 +18,7 @@ final class KnownMember
     boolean isRefusing;
     /** Whether the member's release is too old for this client. */
     boolean isOutdated;
+    int version = ClientVersions.CURRENT;
     long leaderBallot = Ballot.NONE;
     /** The membership that the member last reported; null before its first report. */
     ClusterMembers cluster;

@@ -37,6 +37,12 @@ public interface MemberLinks
         // Only links over a network compare the id with the one that other connections have seen.
     }
 
+    /** Called when a member has reported its version of the client schema, by which requests must be encoded. */
+    default void onVersion(final int memberId, final int version)
+    {
+        // Only links over a network meet other versions.
+    }
+
     /** Whether the connections of this client or node have seen more than one cluster at these addresses. */
     default boolean wasReplaced()
     {

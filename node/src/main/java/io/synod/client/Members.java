@@ -9,6 +9,7 @@ import io.synod.Appender;
 import io.synod.annotation.Internal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
+import io.synod.transport.client.ClientVersions;
 import io.synod.transport.client.ClusterMembers;
 import io.synod.transport.client.MachineMethod;
 import io.synod.transport.client.MemberState;
@@ -243,6 +244,8 @@ public final class Members
         member.refusal = state.isLeader() ? state.refusal() : Refusals.NONE;
         member.isRefusing = state.refusal() != Refusals.NONE;
         member.isOutdated = false;
+        member.version = state.version();
+        links.onVersion(memberId, state.version());
         member.leaderBallot = state.leaderBallot();
         if (member.isRefusing)
         {
@@ -374,6 +377,12 @@ public final class Members
     public boolean isRefusing(final int memberId)
     {
         return find(memberId) != null && memberOf[memberId].isRefusing;
+    }
+
+    /** A member's version of the client schema, as last reported. */
+    int versionOf(final int memberId)
+    {
+        return find(memberId) == null ? ClientVersions.CURRENT : memberOf[memberId].version;
     }
 
     /** Whether the leader takes subjects and conditions, as last reported. */

@@ -44,6 +44,15 @@ public final class PositionSaver
             Positioned.class, this::onReply);
     }
 
+    /** As {@link #save}, for a start that the log has not reached: a sequence, or a time if the sequence is 0. */
+    public void saveStart(final String name, final long sequence, final long timeNs)
+    {
+        refusal = 0;
+        core.admin().ask(AdminRequests.LEADER, core.times.retryIntervalNs(),
+            (leader, nonce) -> isWaiting() && leader.sendSaveStart(nonce, name, sequence, timeNs),
+            Positioned.class, this::onReply);
+    }
+
     private boolean onReply(final int memberId, final Positioned reply)
     {
         refusal = reply.result();

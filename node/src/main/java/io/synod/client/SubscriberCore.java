@@ -433,7 +433,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
             {
                 truncations.onTruncated(memberId, next, nowNs);
             }
-            if (Refusals.isDamagedFeed(refusal))
+            if (refusal == Refusals.DAMAGED)
             {
                 onDamaged(memberId);
             }

@@ -15,10 +15,9 @@ import io.synod.backup.SkippedLines;
 import io.synod.feed.EntryReader;
 import io.synod.snapshot.SnapshotReader;
 import io.synod.snapshot.SnapshotStore;
-import io.synod.transport.client.BackupIds;
+import io.synod.transport.client.BackupKind;
 import io.synod.transport.client.BackupOutbox;
 import io.synod.transport.client.Refusals;
-import io.synod.transport.client.RequestInbox;
 
 /**
  * Sends backups of a member's log to clients. It serves one client at a time, because a running backup delays
@@ -36,7 +35,7 @@ public final class BackupSender implements AutoCloseable
 
     /** What a client has asked for. */
     private record Request(
-        long connectionId, BackupOutbox outbox, long backupId, long leastSlot, long bytesPerSecond)
+        long connectionId, BackupOutbox outbox, BackupKind kind, long backupId, long leastSlot, long bytesPerSecond)
     {
     }
 
@@ -107,11 +106,12 @@ public final class BackupSender implements AutoCloseable
     public void start(
         final long connectionId,
         final BackupOutbox outbox,
+        final BackupKind kind,
         final long backupId,
         final long leastSlot,
         final long bytesPerSecond)
     {
-        if (BackupIds.isConfirmation(backupId))
+        if (kind == BackupKind.CONFIRMATION)
         {
             completed++;
             outbox.sendBackupPart(backupId, 0, Refusals.NONE, piece, 0, 0);
@@ -124,11 +124,11 @@ public final class BackupSender implements AutoCloseable
         else if (!isSame(request, connectionId, backupId) && !isSame(lastServed, connectionId, backupId))
         {
             end();
-            request = new Request(connectionId, outbox, backupId, leastSlot, bytesPerSecond);
+            request = new Request(connectionId, outbox, kind, backupId, leastSlot, bytesPerSecond);
         }
     }
 
-    /** Keeps the log for a later backup, until {@link #forget}. See {@link RequestInbox#BACKUP_HOLD}. */
+    /** Keeps the log for a later backup, until {@link #forget}. See {@link BackupKind#HOLD}. */
     public void hold(final long connectionId)
     {
         if (!holds.has(connectionId))
@@ -237,7 +237,7 @@ public final class BackupSender implements AutoCloseable
             if (source.isComplete())
             {
                 // Finish at once: the client has everything, and would disconnect before the next part is due.
-                completed += BackupIds.isProvisional(request.backupId) ? 0 : 1;
+                completed += request.kind == BackupKind.COPY ? 1 : 0;
                 end();
                 return sent;
             }

@@ -12,7 +12,8 @@ import io.synod.protocol.Proposal;
 import io.synod.protocol.Rejection;
 import io.synod.protocol.Role;
 import io.synod.replica.Replica;
-import io.synod.transport.client.MemberState;
+import io.synod.transport.client.SessionEnd;
+import io.synod.transport.upgrade.PreviousClientSchema;
 
 /**
  * Offers clients' commands to the replica, subject to the limits on rate, requests in flight and state size. If the
@@ -234,7 +235,7 @@ final class ClientAppends
 
     private boolean recordsRefusals(final Connection connection)
     {
-        return connection.version >= MemberState.OUTCOMES_SINCE_VERSION && services.allowsRefusals();
+        return !PreviousClientSchema.is(connection.version) && services.allowsRefusals();
     }
 
     private long offer(final Connection connection, final AppendRequest request)
@@ -245,9 +246,13 @@ final class ClientAppends
             return unpacked;
         }
         final long result = !request.isTagged() && services.allowsPacking() ? replica.offerPacked(request) : unpacked;
-        // Close the session if replacements have made the list too long. The client cannot know that, and would resend
-        // the list forever.
-        connection.isCloseWanted |= result == Proposal.TOO_LONG;
+        if (result == Proposal.TOO_LONG)
+        {
+            // Replacements may have made the list too long. The client cannot know that, and would resend it forever.
+            // Once the session is closed, no other leader can store the list either.
+            connection.isCloseWanted = true;
+            connection.closeReason = SessionEnd.TOO_LONG;
+        }
         return result;
     }
 

@@ -18,12 +18,13 @@ import io.synod.session.ProducerClaim;
 import io.synod.support.SubjectFilter;
 import io.synod.transport.client.Alarm;
 import io.synod.transport.client.AlarmKind;
+import io.synod.transport.client.BackupKind;
 import io.synod.transport.client.ClientVersions;
 import io.synod.transport.client.MemberOrder;
-import io.synod.transport.client.MemberState;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.RunInbox;
 import io.synod.transport.client.SkipRequest;
+import io.synod.transport.upgrade.PreviousClientSchema;
 
 /**
  * Dispatches the requests of a member's clients: commands to {@link ClientAppends}, other requests that need a log
@@ -264,6 +265,18 @@ public final class ClientService implements RunInbox, DeniedAppends
     }
 
     @Override
+    public void onSaveStart(
+        final long connectionId, final long nonce, final String name, final long sequence, final long timeNs)
+    {
+        final Connection connection = connections.served(connectionId);
+        if (connection != null)
+        {
+            final Claimant claimant = services.claimant();
+            requestPosition(connection, nonce, name, () -> positions.proposeStart(name, sequence, timeNs, claimant));
+        }
+    }
+
+    @Override
     public void onAssignSubscription(final long connectionId, final long nonce, final String name, final String owner)
     {
         final Connection connection = connections.served(connectionId);
@@ -400,7 +413,7 @@ public final class ClientService implements RunInbox, DeniedAppends
     {
         if (connections.served(connectionId) != null)
         {
-            final boolean readsPacked = connections.find(connectionId).version >= MemberState.OUTCOMES_SINCE_VERSION;
+            final boolean readsPacked = !PreviousClientSchema.is(connections.find(connectionId).version);
             feeds.subscribe(connectionId, subscriptionId, fromSequence, new Selection(filter, readsPacked));
         }
     }
@@ -425,11 +438,12 @@ public final class ClientService implements RunInbox, DeniedAppends
 
     @Override
     public void onAskBackup(
-        final long connectionId, final long backupId, final long leastSlot, final long bytesPerSecond)
+        final long connectionId, final BackupKind kind, final long backupId, final long leastSlot,
+        final long bytesPerSecond)
     {
         if (connections.served(connectionId) != null)
         {
-            feeds.backUp(connectionId, backupId, leastSlot, bytesPerSecond);
+            feeds.backUp(connectionId, kind, backupId, leastSlot, bytesPerSecond);
         }
     }
 

@@ -9,6 +9,7 @@ import io.synod.replica.Replica;
 import io.synod.transport.client.ClusterMembers;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.ReplyOutbox;
+import io.synod.transport.client.SessionEnd;
 import io.synod.transport.client.VersionDetails;
 
 /** The state of one client connection, with the responses that are due to it. */
@@ -49,6 +50,8 @@ final class Connection
     /** Once the session has ended: the last request whose outcome the client has; -1 until it has reported that. */
     long confirmedThrough = -1;
     boolean isCloseWanted;
+    /** Why the session is closed, as in {@link SessionEnd}. */
+    int closeReason = SessionEnd.CLOSED;
 
     private final PendingProposal[] proposals = new PendingProposal[PendingProposal.Kind.values().length];
 
@@ -159,6 +162,7 @@ final class Connection
             isClosedDue = false;
             confirmedThrough = -1;
             isCloseWanted = false;
+            closeReason = SessionEnd.CLOSED;
         }
     }
 

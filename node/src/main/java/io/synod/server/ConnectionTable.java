@@ -125,7 +125,7 @@ final class ConnectionTable
             return;
         }
         final ReplyOutbox outbox =
-            links.open(connectionId, repliesStreamId, commandsStreamId, responseChannel);
+            links.open(connectionId, repliesStreamId, commandsStreamId, responseChannel, version);
         if (outbox == null)
         {
             return;

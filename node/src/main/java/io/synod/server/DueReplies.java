@@ -7,6 +7,7 @@ import io.synod.desk.DeskConfig;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.Proposal;
+import io.synod.protocol.Rejection;
 import io.synod.protocol.Role;
 import io.synod.replica.Replica;
 import io.synod.session.ExpiredSessions.Outcomes;
@@ -17,6 +18,7 @@ import io.synod.transport.client.MachineMethod;
 import io.synod.transport.client.MemberState;
 import io.synod.transport.client.Refusals;
 import io.synod.transport.client.SessionEnd;
+import io.synod.transport.upgrade.PreviousClientSchema;
 
 /** Sends a client's due responses, all derived from the decided log. Under back pressure they are sent later. */
 final class DueReplies
@@ -29,6 +31,8 @@ final class DueReplies
     private long reportedBallot;
     private ClusterMembers reportedMembers;
     private boolean wasLeader;
+    /** Whether {@link #runs} ends early, before or after a rejection. */
+    private boolean endsAtRejection;
     private MachineMethod reportedStuck = MachineMethod.NONE;
 
     DueReplies(final Replica replica, final DeskConfig config, final MemberServices services)
@@ -142,7 +146,8 @@ final class DueReplies
     {
         if (isClosed(connection.sessionId))
         {
-            connection.isCloseWanted = !connection.answers.sendSessionClosed(connection.sessionId, SessionEnd.CLOSED);
+            connection.isCloseWanted =
+                !connection.answers.sendSessionClosed(connection.sessionId, connection.closeReason);
             return connection.isCloseWanted ? 0 : 1;
         }
         final long result = replica.closeSession(connection.sessionId, BatchDescriptor.CLOSED);
@@ -156,6 +161,27 @@ final class DueReplies
 
     private int sendAcks(final Connection connection)
     {
+        int sent = sendRuns(connection);
+        int workCount = sent;
+        while (sent > 0 && endsAtRejection)
+        {
+            sent = sendRuns(connection);
+            workCount += sent;
+        }
+        return workCount;
+    }
+
+    /** Adds a run unless the message is full. A rejection needs a separate message. */
+    private boolean addRun(final long requestId, final long outcome, final int count)
+    {
+        endsAtRejection =
+            runs.size() > 0 && (Rejection.isRejection(outcome) || Rejection.isRejection(runs.firstSequence(0)));
+        return !endsAtRejection && runs.addRun(requestId, outcome, count);
+    }
+
+    private int sendRuns(final Connection connection)
+    {
+        endsAtRejection = false;
         final SessionTable sessions = replica.sessions();
         final long sessionId = connection.sessionId;
         final long last = Math.min(sessions.expectedRequestId(sessionId) - 1, connection.takenThrough);
@@ -174,7 +200,7 @@ final class DueReplies
             final long sequence = sessions.lookUp(sessionId, requestId);
             final long count =
                 sequence <= 0 ? 0 : Math.min(sessions.restOfRun(sessionId, requestId), last + 1 - requestId);
-            if (count == 0 || !runs.addRun(requestId, sequence, (int)count))
+            if (count == 0 || !addRun(requestId, sequence, (int)count))
             {
                 break;
             }
@@ -205,7 +231,7 @@ final class DueReplies
     private int sendClosed(final Connection connection)
     {
         final Outcomes expired = replica.sessions().expired().find(connection.sessionId);
-        connection.isClosedDue = expired != null && connection.version >= MemberState.OUTCOMES_SINCE_VERSION ?
+        connection.isClosedDue = expired != null && !PreviousClientSchema.is(connection.version) ?
             !sendExpired(connection, expired) : !sendUnknown(connection);
         return connection.isClosedDue ? 0 : 1;
     }
@@ -228,7 +254,7 @@ final class DueReplies
             }
             runs.start(connection.sessionId, config.durability());
             while (requestId <= last &&
-                runs.addRun(requestId, expired.sequenceOf(requestId), (int)expired.restOfRun(requestId)))
+                addRun(requestId, expired.sequenceOf(requestId), (int)expired.restOfRun(requestId)))
             {
                 requestId = runs.lastRequestId() + 1;
             }

@@ -3,6 +3,7 @@ package io.synod.server;
 
 import io.synod.feed.Selection;
 import io.synod.feed.TimeSearch;
+import io.synod.transport.client.BackupKind;
 
 /** Receives clients' requests for subscriptions and backups, which another thread serves. */
 public interface Feeds
@@ -22,9 +23,9 @@ public interface Feeds
     void unsubscribe(long connectionId, long subscriptionId);
 
     /**
-     * Sends a backup of the log to a client. A repeated request has no effect while the backup is being sent.
+     * Serves a request for a backup of the log. A repeated request has no effect while the backup is being sent.
      *
      * @param leastSlot the slot that must be decided before the backup starts.
      */
-    void backUp(long connectionId, long backupId, long leastSlot, long bytesPerSecond);
+    void backUp(long connectionId, BackupKind kind, long backupId, long leastSlot, long bytesPerSecond);
 }

@@ -19,10 +19,21 @@ record PositionReplies(Replica replica, MemberServices services)
     long propose(final String name, final long nextSequence, final long filterId, final Claimant claimant)
     {
         final DirectBuffer nameBytes = bytes(name);
-        final long result = replica.savePosition(nameBytes, 0, nameBytes.capacity(), nextSequence, filterId, claimant);
+        return audited(name, claimant,
+            replica.savePosition(nameBytes, 0, nameBytes.capacity(), nextSequence, filterId, claimant));
+    }
+
+    /** As {@link #propose}, for a start that the log has not reached. */
+    long proposeStart(final String name, final long sequence, final long timeNs, final Claimant claimant)
+    {
+        return audited(name, claimant, replica.saveStart(bytes(name), sequence, timeNs, claimant));
+    }
+
+    private long audited(final String name, final Claimant claimant, final long result)
+    {
         if (result == Proposal.NOT_OWNER)
         {
-            final String owner = replica.positions().owner(replica.positions().find(nameBytes, 0, name.length()));
+            final String owner = replica.positions().owner(replica.positions().find(bytes(name), 0, name.length()));
             services.onRefused("refused to " + claimant.name() + ": subscription '" + name + "' " +
                 (owner.isEmpty() ? "has no owner, so only an administrator may remove it" : "belongs to " + owner));
         }

@@ -9,9 +9,10 @@ public interface ResponseLinks
     /**
      * Opens a response channel. Does not wait: nothing can be sent until the channel is connected.
      *
+     * @param version the client's version of the schema.
      * @return null if the client's channel is malformed.
      */
-    ReplyOutbox open(long connectionId, int repliesStreamId, int commandsStreamId, String responseChannel);
+    ReplyOutbox open(long connectionId, int repliesStreamId, int commandsStreamId, String responseChannel, int version);
 
     /** Whether an existing connection's response channel has failed or was lost, and has to be opened again. */
     boolean isFailed(long connectionId);

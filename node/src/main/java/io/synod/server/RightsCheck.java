@@ -13,6 +13,7 @@ import io.synod.protocol.AppendRequest;
 import io.synod.protocol.SubscriptionDescriptor;
 import io.synod.session.ProducerClaim;
 import io.synod.support.SubjectFilter;
+import io.synod.transport.client.BackupKind;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.RequestInbox;
 import io.synod.transport.client.RunInbox;
@@ -387,6 +388,16 @@ public final class RightsCheck implements RunInbox
     }
 
     @Override
+    public void onSaveStart(
+        final long connectionId, final long nonce, final String name, final long sequence, final long timeNs)
+    {
+        if (begin(connectionId) && mayReadLog())
+        {
+            next.onSaveStart(connectionId, nonce, name, sequence, timeNs);
+        }
+    }
+
+    @Override
     public void onAssignSubscription(final long connectionId, final long nonce, final String name, final String owner)
     {
         if (begin(connectionId) && mayAdminister("subscription '" + name + "' assigned to '" + owner + "'"))
@@ -425,12 +436,13 @@ public final class RightsCheck implements RunInbox
 
     @Override
     public void onAskBackup(
-        final long connectionId, final long backupId, final long leastSlot, final long bytesPerSecond)
+        final long connectionId, final BackupKind kind, final long backupId, final long leastSlot,
+        final long bytesPerSecond)
     {
         // A backup contains everything that is stored, so it also needs the right to read the log.
         if (begin(connectionId) && may(Right.ADMINISTER) && mayReadLog() && mayAdminister("backup"))
         {
-            next.onAskBackup(connectionId, backupId, leastSlot, bytesPerSecond);
+            next.onAskBackup(connectionId, kind, backupId, leastSlot, bytesPerSecond);
         }
     }
 

@@ -9,6 +9,7 @@ import io.synod.protocol.Proposal;
 import io.synod.protocol.Role;
 import io.synod.replica.Replica;
 import io.synod.transport.client.StartFound;
+import io.synod.transport.upgrade.PreviousClientSchema;
 
 /**
  * Looks up where a subscription starts: at the end of the log, at a named subscription's saved position, or at a time.
@@ -56,8 +57,11 @@ final class StartLookups
 
     void onRequest(final Connection connection, final long nonce, final long timeNs, final String name)
     {
-        // Respond at once, so that the client knows that this member's release supports the request.
-        connection.answers.sendStartFound(nonce, StartFound.PENDING);
+        if (PreviousClientSchema.is(connection.version))
+        {
+            // Without an early response, such a client concludes that this member does not know the request.
+            connection.answers.sendStartFound(nonce, StartFound.PENDING);
+        }
         if (pending.stream().noneMatch(lookup -> lookup.connection == connection))
         {
             final TimeSearch search = timeNs == StartFound.END_OF_LOG ? null : new TimeSearch(timeNs);

@@ -18,6 +18,7 @@ import io.synod.LogPosition;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Proposal;
 import io.synod.transport.client.AckRuns;
+import io.synod.transport.client.ClientVersions;
 import io.synod.transport.client.MemberState;
 import io.synod.transport.client.Refusals;
 import io.synod.transport.client.SessionEnd;
@@ -155,11 +156,14 @@ final class ClientCoreTest
     void aSubjectWaitsForALeaderThatTakesItAndIsThenRefused()
     {
         final DirectBuffer list = TaggedCommands.of(Append.to("a", new byte[1]));
+        final MemberState leader =
+            new MemberState().leader(Ballot.pack(1, 0), true).limits(1, 64, 4).version(ClientVersions.OLDEST);
         open(NONCE, 7);
+        core.onMemberState(0, leader);
         core.offerTagged(list, list.capacity(), 1, false);
         for (int i = 0; i < 50; i++)
         {
-            leads(0, Ballot.pack(1, 0));
+            core.onMemberState(0, leader);
             pass(100_000_000L);
         }
         assertEquals(List.of(), outcomes);
@@ -167,7 +171,7 @@ final class ClientCoreTest
         assertEquals(List.of("1 refused: " + Appender.UNSUPPORTED), outcomes);
         assertEquals(List.of(), said.take().stream().filter(request -> request.contains("tagged")).toList());
 
-        core.onMemberState(0, new MemberState().leader(Ballot.pack(1, 0), true).limits(1, 64, 4).wideWindow(32));
+        core.onMemberState(0, leader.wideWindow(32));
         core.offerTagged(list, list.capacity(), 1, false);
         assertEquals(List.of("0: tagged 7 from 1 of 1"), said.take());
     }
@@ -179,12 +183,12 @@ final class ClientCoreTest
             TaggedCommands.of(Append.to("a", new byte[1]).unlessSubjectAfter(LogPosition.after(0, 5, 99)));
         final MemberState leader = new MemberState().leader(Ballot.pack(1, 0), true).limits(1, 64, 4).wideWindow(32);
         open(NONCE, 7);
-        core.onMemberState(0, leader.checksPositions(false));
+        core.onMemberState(0, leader.version(ClientVersions.OLDEST));
         core.offerTagged(list, list.capacity(), 1, false);
         core.flush();
         assertEquals(List.of(), said.take());
 
-        core.onMemberState(0, leader.checksPositions(true));
+        core.onMemberState(0, leader.version(ClientVersions.CURRENT));
         core.flush();
         assertEquals(List.of("0: tagged 7 from 1 of 1"), said.take());
     }

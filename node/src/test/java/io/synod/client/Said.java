@@ -11,6 +11,7 @@ import io.synod.protocol.AppendRequest;
 import io.synod.protocol.CommandList;
 import io.synod.session.ProducerClaim;
 import io.synod.support.SubjectFilter;
+import io.synod.transport.client.BackupKind;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.RequestOutbox;
 import io.synod.transport.client.SkipRequest;
@@ -244,7 +245,8 @@ final class Said implements MemberLinks
         }
 
         @Override
-        public boolean sendAskBackup(final long backupId, final long leastSlot, final long bytesPerSecond)
+        public boolean sendAskBackup(
+            final BackupKind kind, final long backupId, final long leastSlot, final long bytesPerSecond)
         {
             return say("askBackup " + backupId);
         }
@@ -266,6 +268,12 @@ final class Said implements MemberLinks
             final long nonce, final String name, final long nextSequence, final long filterId)
         {
             return say("save " + name + " " + nextSequence);
+        }
+
+        @Override
+        public boolean sendSaveStart(final long nonce, final String name, final long sequence, final long timeNs)
+        {
+            return say("start " + name + " " + sequence + " " + timeNs);
         }
 
         @Override

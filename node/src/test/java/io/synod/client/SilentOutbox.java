@@ -6,6 +6,7 @@ import org.agrona.DirectBuffer;
 import io.synod.protocol.AppendRequest;
 import io.synod.session.ProducerClaim;
 import io.synod.support.SubjectFilter;
+import io.synod.transport.client.BackupKind;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.RequestOutbox;
 import io.synod.transport.client.SkipRequest;
@@ -99,7 +100,8 @@ class SilentOutbox implements RequestOutbox
     }
 
     @Override
-    public boolean sendAskBackup(final long backupId, final long leastSlot, final long bytesPerSecond)
+    public boolean sendAskBackup(
+        final BackupKind kind, final long backupId, final long leastSlot, final long bytesPerSecond)
     {
         return true;
     }
@@ -118,6 +120,12 @@ class SilentOutbox implements RequestOutbox
 
     @Override
     public boolean sendSavePosition(final long nonce, final String name, final long nextSequence, final long filterId)
+    {
+        return true;
+    }
+
+    @Override
+    public boolean sendSaveStart(final long nonce, final String name, final long sequence, final long timeNs)
     {
         return true;
     }

@@ -17,6 +17,7 @@ import io.synod.protocol.CommandList;
 import io.synod.session.ProducerClaim;
 import io.synod.support.SubjectFilter;
 import io.synod.transport.MachineStep;
+import io.synod.transport.client.BackupKind;
 import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.RequestInbox;
@@ -382,7 +383,7 @@ final class Attempts
     BooleanSupplier askBackup()
     {
         final Line own = ownLine();
-        own.send(to -> to.sendAskBackup(1, 0, RequestInbox.MIN_BACKUP_RATE << 10));
+        own.send(to -> to.sendAskBackup(BackupKind.COPY, 1, 0, RequestInbox.MIN_BACKUP_RATE << 10));
         return gets(own, "onBackupPart", 1L);
     }
 

@@ -25,9 +25,9 @@ import io.synod.snapshot.DiskSnapshotStorage;
 import io.synod.snapshot.SnapshotHead;
 import io.synod.snapshot.SnapshotStore;
 import io.synod.snapshot.SnapshotWriter;
+import io.synod.transport.client.BackupKind;
 import io.synod.transport.client.BackupOutbox;
 import io.synod.transport.client.Refusals;
-import io.synod.transport.client.RequestInbox;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -137,7 +137,7 @@ final class BackupSenderTest
     {
         try (Client client = client("backup"))
         {
-            sender.start(FIRST, client, 1, SLOTS, RATE);
+            sender.start(FIRST, client, BackupKind.COPY, 1, SLOTS, RATE);
             for (int i = 0; i < 20_000 && !client.writer.isComplete(); i++)
             {
                 assertEquals(0, sender.completed());
@@ -154,12 +154,12 @@ final class BackupSenderTest
     {
         try (Client client = client("backup"); Client confirming = client("unused"))
         {
-            sender.start(FIRST, client, RequestInbox.PROVISIONAL_BACKUPS + 1, SLOTS, RATE << 10);
+            sender.start(FIRST, client, BackupKind.PROVISIONAL_COPY, 1, SLOTS, RATE << 10);
             work(100);
             assertTrue(client.writer.isComplete());
             assertEquals(0, sender.completed());
 
-            sender.start(SECOND, confirming, RequestInbox.BACKUP_CONFIRMATION, 0, RATE);
+            sender.start(SECOND, confirming, BackupKind.CONFIRMATION, 0, 0, RATE);
             assertEquals(1, sender.completed());
         }
     }
@@ -169,7 +169,7 @@ final class BackupSenderTest
     {
         try (Client client = client("backup"))
         {
-            sender.start(FIRST, client, 1, SLOTS, RATE);
+            sender.start(FIRST, client, BackupKind.COPY, 1, SLOTS, RATE);
             // A part is due every 62.5 ms, and the thread wakes every 50 ms, for five seconds.
             for (int i = 0; i < 100; i++)
             {
@@ -185,7 +185,7 @@ final class BackupSenderTest
     {
         try (Client client = client("backup"))
         {
-            sender.start(FIRST, client, 1, SLOTS, RATE);
+            sender.start(FIRST, client, BackupKind.COPY, 1, SLOTS, RATE);
             work(1000);
             assertTrue(client.writer.length() >= RATE && client.writer.length() <= RATE + 2 * PART_LENGTH);
             assertTrue(mailbox.backupSlot > 1 && mailbox.backupSlot <= client.writer.length() / COMMAND_LENGTH + 5);
@@ -227,7 +227,7 @@ final class BackupSenderTest
             sender.hold(FIRST);
             snapshotAt(300);
 
-            sender.start(SECOND, client, 1, SLOTS, RATE << 10);
+            sender.start(SECOND, client, BackupKind.COPY, 1, SLOTS, RATE << 10);
             work(100);
             assertEquals(Math.max(1, heldSlot), client.writer.finish().lowestThrough());
             assertEquals(1, mailbox.backupSlot);
@@ -244,7 +244,7 @@ final class BackupSenderTest
     {
         try (Client client = client("backup"))
         {
-            sender.start(FIRST, client, 1, SLOTS + 1, RATE);
+            sender.start(FIRST, client, BackupKind.COPY, 1, SLOTS + 1, RATE);
             work(1000);
             assertEquals(0, client.writer.length());
             sender.work(SLOTS + 1, nowNs);
@@ -257,20 +257,20 @@ final class BackupSenderTest
     {
         try (Client client = client("backup"); Client other = client("other"))
         {
-            sender.start(FIRST, client, 1, 0, RATE);
+            sender.start(FIRST, client, BackupKind.COPY, 1, 0, RATE);
             work(10);
-            sender.start(SECOND, other, 1, 0, RATE);
+            sender.start(SECOND, other, BackupKind.COPY, 1, 0, RATE);
             assertEquals(Refusals.BACKUP_LIMIT, other.refusal);
-            sender.start(FIRST, client, 1, 0, RATE);
+            sender.start(FIRST, client, BackupKind.COPY, 1, 0, RATE);
             work(10);
             assertFalse(client.writer.isComplete());
 
             sender.forget(FIRST);
             assertEquals(SnapshotMailbox.NO_BACKUP, mailbox.backupSlot);
-            sender.start(SECOND, other, 1, 0, 1 << 30);
+            sender.start(SECOND, other, BackupKind.COPY, 1, 0, 1 << 30);
             work(1000);
             assertTrue(other.writer.isComplete());
-            sender.start(SECOND, other, 1, 0, 1 << 30);
+            sender.start(SECOND, other, BackupKind.COPY, 1, 0, 1 << 30);
             assertEquals(0, sender.work(SLOTS, nowNs), "a query that was late does not start it again");
         }
     }
@@ -281,7 +281,7 @@ final class BackupSenderTest
         damagedSlot = 20;
         try (Client client = client("backup"))
         {
-            sender.start(FIRST, client, 1, 0, 1 << 30);
+            sender.start(FIRST, client, BackupKind.COPY, 1, 0, 1 << 30);
             work(100);
             assertEquals(Refusals.UNREADABLE, client.refusal);
             assertEquals(1, reports.size());

@@ -25,6 +25,7 @@ import io.synod.session.SavedPositions;
 import io.synod.testkit.DirectCluster;
 import io.synod.transport.FrameChecksum;
 import io.synod.transport.MachineStep;
+import io.synod.transport.client.BackupKind;
 import io.synod.transport.client.ClientIdentity;
 import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
@@ -74,7 +75,8 @@ class ClientRequestsFuzzTest extends FuzzTarget
             script(client -> client.sendTakeSnapshot(1)),
             script(client -> client.sendActivateVersions(1)),
             script(client -> client.sendSkip(1, new SkipRequest(0, new MachineStep(false, 1, 1, 1), true))),
-            script(client -> client.sendAskBackup(1, 1, 1 << 20)),
+            script(client -> client.sendSaveStart(4, "billing", 50, 0)),
+            script(client -> client.sendAskBackup(BackupKind.COPY, 1, 1, 1 << 20)),
             script(client -> client.sendSavePosition(3, "billing", 0)),
             script(client -> client.sendAskStart(4, -1, "billing")),
             script(client -> client.sendAskStart(5, 1_000, "")),
@@ -198,7 +200,9 @@ class ClientRequestsFuzzTest extends FuzzTarget
         }
 
         @Override
-        public void backUp(final long connectionId, final long backupId, final long leastSlot, final long rate)
+        public void backUp(
+            final long connectionId, final BackupKind kind, final long backupId, final long leastSlot,
+            final long rate)
         {
             assertTrue(leastSlot >= 0 && rate >= 0);
         }

@@ -23,6 +23,7 @@ import io.synod.protocol.CommandList;
 import io.synod.session.ProducerClaim;
 import io.synod.support.SubjectFilter;
 import io.synod.transport.MachineStep;
+import io.synod.transport.client.BackupKind;
 import io.synod.transport.client.LogNote;
 import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
@@ -55,6 +56,7 @@ final class RightsCheckTest
         Stream.of("onTakeSnapshot", "onAskBackup", "onChangeMember", "onAssignSubscription", "onActivateVersions")
             .forEach(name -> NEEDED.put(name, Right.ADMINISTER));
         NEEDED.put("onSubscribeFiltered", Right.READ);
+        NEEDED.put("onSaveStart", Right.READ);
         NEEDED.put("onSkip", Right.ADMINISTER);
     }
 
@@ -261,6 +263,7 @@ final class RightsCheckTest
             type == long.class ? 1L :
             type == int.class ? 0 :
             type == String.class ? "billing" :
+            type == BackupKind.class ? BackupKind.COPY :
             type == AppendRequest.class ? AppendRequest.of(1, 1, new byte[8]) :
             type == SubjectFilter.class ? SubjectFilter.of("*") :
             type == SkipRequest.class ? new SkipRequest(0, new MachineStep(false, 1, 1, 1), true) :

@@ -7,6 +7,7 @@ import java.util.function.LongFunction;
 
 import io.synod.feed.Selection;
 import io.synod.feed.TimeSearch;
+import io.synod.transport.client.BackupKind;
 import io.synod.transport.client.ReplyOutbox;
 
 /** The response channels to clients; there are no subscriptions. */
@@ -27,7 +28,8 @@ final class Wires implements ResponseLinks, Feeds
 
     @Override
     public ReplyOutbox open(
-        final long connectionId, final int repliesStreamId, final int commandsStreamId, final String channel)
+        final long connectionId, final int repliesStreamId, final int commandsStreamId, final String channel,
+        final int version)
     {
         opened++;
         return clients.apply(connectionId);
@@ -83,7 +85,9 @@ final class Wires implements ResponseLinks, Feeds
     }
 
     @Override
-    public void backUp(final long connectionId, final long backupId, final long leastSlot, final long bytesPerSecond)
+    public void backUp(
+        final long connectionId, final BackupKind kind, final long backupId, final long leastSlot,
+        final long bytesPerSecond)
     {
         throw new AssertionError("nobody wants a backup");
     }

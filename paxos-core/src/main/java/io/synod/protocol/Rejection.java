@@ -10,8 +10,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
  * Why the leader has not stored a command. A rejection is a number from 2^61 on, which takes the place of the request's
- * sequence in the session table, in snapshots and in acknowledgements. A retry therefore gets the same rejection from
- * any leader.
+ * sequence in the session table and in snapshots. A retry therefore gets the same rejection from any leader.
  * <p>
  * The body of a {@link EntryKind#REJECTION} entry is {@code sessionId(8) firstRequestId(8) rejection(8) count(8)},
  * little-endian. Like sequences, the numbers of an atomic append's requests are consecutive; the first one counts.
@@ -27,13 +26,16 @@ public final class Rejection
     public static final int TOO_OLD = 1;
     /** The log, which ends at the rejection's sequence, does not have the command that the condition names. */
     public static final int BEYOND_END = 2;
-    /** The command was refused for a {@link #cause}. The log may have a substitute for it. Since 2.0.0. */
+    /** The command was refused for a {@link #cause}. The log may have a substitute for it. */
     public static final int REFUSED = 3;
 
     /** A cause: the client's credentials do not allow the command. */
     public static final int NOT_PERMITTED = 1;
     /** A cause: the command would make the state too large. */
     public static final int LIMIT_REACHED = 2;
+
+    /** Every kind of rejection can hold the sequences below this one. */
+    public static final long SEQUENCE_LIMIT = 1L << 56;
 
     private static final int MARK_BIT = 61;
     private static final int KIND_BIT = 59;

@@ -17,9 +17,9 @@ import io.synod.role.PeerCursor;
 import io.synod.role.Pipeline;
 import io.synod.role.Proposer;
 import io.synod.session.Claimant;
-import io.synod.session.FutureStart;
 import io.synod.session.ProducerClaim;
 import io.synod.session.ProducerTable;
+import io.synod.session.SavedPositions;
 
 /**
  * The leader role for one ballot: proposes, replicates and decides entries, and transfers leadership. Its
@@ -28,6 +28,9 @@ import io.synod.session.ProducerTable;
  */
 final class Leader extends ReplicaPart
 {
+    /** No log reaches this sequence. */
+    private static final long MAX_START = (1L << 60) - 1;
+
     private final Limits limits;
     final Proposer proposer;
     final Pipeline pipeline;
@@ -210,12 +213,15 @@ final class Leader extends ReplicaPart
         final DirectBuffer name, final int offset, final int length, final long nextSequence, final long filterId,
         final Claimant claimant)
     {
-        if (FutureStart.isTime(nextSequence))
-        {
-            return positions.saveStartTime(name, offset, length, FutureStart.timeNs(nextSequence), claimant);
-        }
         final long position = starts.positionFor(name, offset, length, nextSequence, step.timeNs());
         return position < 0 ? position : positions.save(name, offset, length, position, filterId, claimant);
+    }
+
+    long saveStart(final DirectBuffer name, final long sequence, final long timeNs, final Claimant claimant)
+    {
+        return sequence == 0 ? positions.saveStartTime(name, 0, name.capacity(), timeNs, claimant) :
+            positions.save(
+                name, 0, name.capacity(), Math.min(sequence, MAX_START), SavedPositions.ANY_FILTER, claimant);
     }
 
     private long proposePosition(final long nextSequence, final DirectBuffer name, final int offset, final int length)

@@ -315,6 +315,17 @@ public final class Replica extends ReplicaPart
     }
 
     /**
+     * As {@code savePosition}, for the start of a new name that the log has not reached yet: a sequence, or a time if
+     * the sequence is 0. The name fills its buffer.
+     */
+    public long saveStart(final DirectBuffer name, final long sequence, final long timeNs, final Claimant claimant)
+    {
+        leader.beginInput();
+        return step.end(
+            memberRole.isLeader() ? leader.saveStart(name, sequence, timeNs, claimant) : Proposal.NOT_LEADER);
+    }
+
+    /**
      * Gives a named subscription to another owner, whose name has 1 to {@code OwnerRecord.MAX_OWNER_LENGTH} characters.
      * Returns the slot of the entry, or a code of {@link Proposal}: {@code NO_CHANGE} if there is no such name.
      */

@@ -10,7 +10,6 @@ import io.synod.protocol.SlotSearch;
 import io.synod.protocol.SubscriptionDescriptor;
 import io.synod.role.Pipeline;
 import io.synod.role.Proposer;
-import io.synod.session.FutureStart;
 import io.synod.session.SavedPositions;
 
 /** Decides which position a leader saves for a named subscription whose start may be beyond the end of the log. */
@@ -36,10 +35,6 @@ final class StartRules
     long positionFor(
         final DirectBuffer name, final int offset, final int length, final long requested, final long timeNs)
     {
-        if (FutureStart.isSequence(requested))
-        {
-            return FutureStart.sequence(requested);
-        }
         final int i = positions.find(name, offset, length);
         final boolean isKnown = i != SavedPositions.NOT_FOUND;
         if (requested > proposer.nextSequence() && !(isKnown && requested <= positions.nextSequence(i)))

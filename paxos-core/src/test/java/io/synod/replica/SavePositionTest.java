@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Test;
 import io.synod.protocol.Proposal;
 import io.synod.quorum.Membership;
 import io.synod.session.Claimant;
-import io.synod.session.FutureStart;
 import io.synod.session.SavedPositions;
 import io.synod.testkit.DirectCluster;
 
@@ -80,11 +79,11 @@ final class SavePositionTest
     @Test
     void aStartBeyondTheEndIsSavedAndResumedButNotAdvanced()
     {
-        assertTrue(finish(() -> saveAs(ANN, FutureStart.ofSequence(50))) > 0);
+        assertTrue(finish(() -> leader.saveStart(BILLING, 50, 0, ANN)) > 0);
         assertTrue(finish(() -> saveAs(ANN, 1)) > 0);
         assertTrue(finish(() -> saveAs(ANN, 50)) > 0);
         assertEquals(Proposal.NOT_LEADER, saveAs(ANN, 51));
-        assertEquals(Proposal.NOT_OWNER, finish(() -> saveAs(BOB, FutureStart.ofSequence(60))));
+        assertEquals(Proposal.NOT_OWNER, finish(() -> leader.saveStart(BILLING, 60, 0, BOB)));
         assertEverywhere("ann", 50);
     }
 
@@ -93,8 +92,8 @@ final class SavePositionTest
     {
         final long startNs = (leader.timeNs() / SECOND_NS + 4) * SECOND_NS;
         assertTrue(finish(() -> saveAs(ANN, 11)) > 0);
-        assertEquals(Proposal.NOT_OWNER, finish(() -> saveAs(BOB, FutureStart.ofTime(startNs))));
-        assertTrue(finish(() -> saveAs(ANN, FutureStart.ofTime(startNs))) > 0);
+        assertEquals(Proposal.NOT_OWNER, finish(() -> leader.saveStart(BILLING, 0, startNs, BOB)));
+        assertTrue(finish(() -> leader.saveStart(BILLING, 0, startNs, ANN)) > 0);
         assertEquals(11, leader.offer(session, 11, command, 0, 8));
         assertEquals(Proposal.NOT_LEADER, saveAs(ANN, 1), "the time has not come");
 
@@ -113,7 +112,7 @@ final class SavePositionTest
     void aNameThatWaitsForItsStartTimeCanBeRemoved()
     {
         assertTrue(finish(() -> saveAs(ANN, 11)) > 0);
-        assertTrue(finish(() -> saveAs(ANN, FutureStart.ofTime(Long.MAX_VALUE))) > 0);
+        assertTrue(finish(() -> leader.saveStart(BILLING, 0, Long.MAX_VALUE, ANN)) > 0);
         assertTrue(finish(() -> saveAs(ANN, 0)) > 0);
         assertTrue(finish(() -> saveAs(BOB, 2)) > 0);
         assertEverywhere("bob", 2);

@@ -77,7 +77,7 @@ public final class CallLog<T>
 
     private static String text(final Class<?> type, final Object value) throws ReflectiveOperationException
     {
-        if (type.isPrimitive() || type.isRecord() || type == String.class)
+        if (type.isPrimitive() || type.isRecord() || type.isEnum() || type == String.class)
         {
             return String.valueOf(value);
         }

@@ -29,6 +29,7 @@ import io.synod.store.Op;
 import io.synod.store.StoreMachine;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.GroupRights;
+import io.synod.transport.client.BackupKind;
 import io.synod.transport.client.RequestInbox;
 import io.synod.transport.keys.Grants;
 import io.synod.transport.keys.Party;
@@ -109,7 +110,7 @@ public final class RightsSeeds
             member.acceptsCommand(new byte[1]), "produce to " + log);
         expect(mayRead, member.accepts(inbox -> inbox.onSubscribe(1, 1, 1)), "read " + log);
         expect(mayRead && hasByPrefix("administer", log),
-            member.accepts(inbox -> inbox.onAskBackup(1, 1, 0, 1)), "back up " + log);
+            member.accepts(inbox -> inbox.onAskBackup(1, BackupKind.COPY, 1, 0, 1)), "back up " + log);
     }
 
     private void useGroups(final String topic)

@@ -6,6 +6,7 @@ import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.aeron.Arrivals;
 import io.synod.transport.client.ClientIdentity;
+import io.synod.transport.client.ClientVersions;
 import io.synod.transport.client.ClusterMembers;
 import io.synod.transport.client.RequestEncoder;
 import io.synod.transport.client.RequestOutbox;
@@ -24,7 +25,7 @@ public final class AeronMemberLinks implements MemberLinks
     private final SharedChannels shared;
     /** Null for the main log. */
     private final LogRoute route;
-    private final RequestOutbox[] outboxes = new RequestOutbox[Ballot.MAX_MEMBER_ID + 1];
+    private final RequestEncoder[] outboxes = new RequestEncoder[Ballot.MAX_MEMBER_ID + 1];
     private int[] memberIds = {};
     private ClientIdentity identity;
     private long connectionId;
@@ -66,7 +67,8 @@ public final class AeronMemberLinks implements MemberLinks
         int i = 0;
         for (int member = MemberSet.first(all); member != MemberSet.NOBODY; member = MemberSet.next(all, member))
         {
-            outboxes[member] = new RequestEncoder(identity, member, connectionId, link(member));
+            final int version = outboxes[member] == null ? ClientVersions.CURRENT : outboxes[member].memberVersion();
+            outboxes[member] = new RequestEncoder(identity, member, connectionId, link(member)).speaking(version);
             ids[i++] = member;
         }
         memberIds = ids;
@@ -121,6 +123,12 @@ public final class AeronMemberLinks implements MemberLinks
         {
             shared.directory().onFormation(formation);
         }
+    }
+
+    @Override
+    public void onVersion(final int memberId, final int version)
+    {
+        outboxes[memberId].speaking(version);
     }
 
     @Override

@@ -13,7 +13,7 @@ import io.synod.client.ClientCore;
 import io.synod.client.ClientTimes;
 import io.synod.client.aeron.ClientConnection;
 import io.synod.client.aeron.PollingThreads;
-import io.synod.transport.client.BackupIds;
+import io.synod.transport.client.BackupKind;
 import io.synod.transport.client.CommandsInbox;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.Refusals;
@@ -32,6 +32,7 @@ public final class BackupClient implements AutoCloseable
     private final IdleStrategy idle = PollingThreads.newBlockingIdleStrategy();
 
     private int memberId;
+    private BackupKind kind = BackupKind.COPY;
     private long backupId;
     private BackupWriter writer;
     private long heardNs;
@@ -52,7 +53,7 @@ public final class BackupClient implements AutoCloseable
     /** Makes copies provisional: a member does not record one as its last backup until {@link #confirm} is called. */
     public BackupClient provisional()
     {
-        backupId |= RequestInbox.PROVISIONAL_BACKUPS;
+        kind = BackupKind.PROVISIONAL_COPY;
         return this;
     }
 
@@ -66,7 +67,7 @@ public final class BackupClient implements AutoCloseable
         isConfirmed = false;
         final long startNs = System.nanoTime();
         core.admin().ask(to, REPEAT_NS, (member, nonce) -> member.sendAskBackup(
-            RequestInbox.BACKUP_CONFIRMATION, 0, RequestInbox.MIN_BACKUP_RATE), Void.class, (member, reply) -> false);
+            BackupKind.CONFIRMATION, 0, 0, RequestInbox.MIN_BACKUP_RATE), Void.class, (member, reply) -> false);
         while (!isConfirmed && System.nanoTime() - startNs < SILENCE_NS && !isStopped.getAsBoolean())
         {
             idle.idle(work());
@@ -94,7 +95,7 @@ public final class BackupClient implements AutoCloseable
         // The member handles requests in order, so its status confirms the hold. Repeating the request restores a hold
         // that has ended with the connection.
         core.admin().ask(to, HOLD_REPEAT_NS,
-            (member, nonce) -> member.sendAskBackup(RequestInbox.BACKUP_HOLD, 0, RequestInbox.MIN_BACKUP_RATE) &&
+            (member, nonce) -> member.sendAskBackup(BackupKind.HOLD, 0, 0, RequestInbox.MIN_BACKUP_RATE) &&
             (isConfirmed || member.sendAskStatus(nonce)),
             MemberStatus.class, (member, status) ->
             {
@@ -144,7 +145,8 @@ public final class BackupClient implements AutoCloseable
         refusal = null;
         heardNs = System.nanoTime();
         // The reply is the first part of the backup, on the command stream.
-        core.admin().ask(from, REPEAT_NS, (member, nonce) -> member.sendAskBackup(backupId, leastSlot, bytesPerSecond),
+        core.admin().ask(from, REPEAT_NS,
+            (member, nonce) -> member.sendAskBackup(kind, backupId, leastSlot, bytesPerSecond),
             Void.class, (member, reply) -> false);
         while (!writer.isComplete() && refusal == null && failure == null)
         {
@@ -229,8 +231,9 @@ public final class BackupClient implements AutoCloseable
             final int offset,
             final int length)
         {
-            isConfirmed |= BackupIds.isConfirmation(id);
-            if (from != memberId || id != backupId || refusal != null || failure != null || writer.isComplete())
+            isConfirmed |= id == 0;
+            if (id == 0 || from != memberId || id != backupId || refusal != null || failure != null ||
+                writer.isComplete())
             {
                 return;
             }

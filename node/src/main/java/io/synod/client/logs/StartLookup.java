@@ -18,16 +18,11 @@ import io.synod.client.aeron.PollingThreads;
 import io.synod.client.aeron.RemoteClient;
 import io.synod.client.aeron.WaitCause;
 import io.synod.failure.Reason;
-import io.synod.session.FutureStart;
-import io.synod.transport.client.MemberStatus;
-import io.synod.transport.client.RequestOutbox;
 import io.synod.transport.client.StartFound;
 
 /** Looks up where a subscription starts, blocking. All its requests share one connection and one deadline. */
 final class StartLookup implements AutoCloseable
 {
-    private static final long RETRY_NS = 500_000_000L;
-
     private final IdleStrategy idle = PollingThreads.newBlockingIdleStrategy();
     private final long beganNs = System.nanoTime();
     private final RemoteClient client;
@@ -56,26 +51,19 @@ final class StartLookup implements AutoCloseable
         return awaitResult().sequence();
     }
 
-    /** Whether the leader can save a {@link FutureStart}. */
-    boolean supportsFutureStarts()
-    {
-        final boolean[] isSupported = new boolean[1];
-        final AdminRequests requests = client.core().admin();
-        requests.ask(AdminRequests.LEADER, RETRY_NS, RequestOutbox::sendAskStatus, MemberStatus.class,
-            (memberId, status) ->
-            {
-                isSupported[0] = status.featureLevel >= FutureStart.FEATURE_LEVEL;
-                return true;
-            });
-        await(() -> !requests.isWaiting());
-        return isSupported[0];
-    }
-
     /** Saves a position. A refusal is ignored here, because the subscription asks again and reports it. */
     void save(final String name, final long sequence)
     {
         final PositionSaver saver = new PositionSaver(client.core());
         saver.save(name, sequence);
+        await(() -> !saver.isWaiting());
+    }
+
+    /** As {@link #save}, for {@link PositionSaver#saveStart}. */
+    void saveStart(final String name, final long sequence, final long timeNs)
+    {
+        final PositionSaver saver = new PositionSaver(client.core());
+        saver.saveStart(name, sequence, timeNs);
         await(() -> !saver.isWaiting());
     }
 

@@ -14,7 +14,6 @@ import io.synod.Subscription;
 import io.synod.client.AdminRequests;
 import io.synod.client.aeron.NamedSubscription;
 import io.synod.client.aeron.RemoteClient;
-import io.synod.session.FutureStart;
 import io.synod.transport.client.StartFound;
 
 /**
@@ -107,10 +106,9 @@ public record Starts(OrderedLog log, Supplier<RemoteClient> clients, int memberI
             {
                 lookup.save(name, sequence);
             }
-            if ((isLaterSequence || mayBeLaterTime) && lookup.supportsFutureStarts())
+            if (isLaterSequence || mayBeLaterTime)
             {
-                lookup.save(
-                    name, isLaterSequence ? FutureStart.ofSequence(sequence) : FutureStart.ofTime(timeNs(start)));
+                lookup.saveStart(name, isLaterSequence ? sequence : 0, isLaterSequence ? 0 : timeNs(start));
             }
             return sequence;
         }

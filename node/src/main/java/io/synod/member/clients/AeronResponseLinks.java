@@ -26,7 +26,7 @@ import io.synod.session.Claimant;
 import io.synod.transport.aeron.ClientStreams;
 import io.synod.transport.aeron.Sleeper;
 import io.synod.transport.aeron.TransportConfig;
-import io.synod.transport.client.BackupIds;
+import io.synod.transport.client.BackupKind;
 import io.synod.transport.client.ClientIdentity;
 import io.synod.transport.client.CommandsEncoder;
 import io.synod.transport.client.LogNote;
@@ -56,13 +56,16 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
         private final int commandsStreamId;
         /** The id of the credentials that opened the connection; see {@link Sender#owner}. */
         private final long owner;
+        private final int version;
         private ReplyStreams.Shared commands;
         private CommandsEncoder commandsOutbox;
         private boolean hasBackupHold;
 
         private Link(
-            final ReplyStreams.Shared answers, final String channel, final int commandsStreamId, final long owner)
+            final ReplyStreams.Shared answers, final String channel, final int commandsStreamId, final long owner,
+            final int version)
         {
+            this.version = version;
             this.owner = owner;
             this.answers = answers;
             this.channel = channel;
@@ -172,15 +175,16 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
 
     @Override
     public ReplyOutbox open(
-        final long connectionId, final int repliesStreamId, final int commandsStreamId, final String channel)
+        final long connectionId, final int repliesStreamId, final int commandsStreamId, final String channel,
+        final int version)
     {
         final ReplyStreams.Shared answers = replies.join(owner(), channel, repliesStreamId);
         if (answers == null)
         {
             return null;
         }
-        links.put(connectionId, new Link(answers, channel, commandsStreamId, owner()));
-        return new ReplyEncoder(identity, memberId, connectionId, answers.stream, answerPartLength);
+        links.put(connectionId, new Link(answers, channel, commandsStreamId, owner(), version));
+        return new ReplyEncoder(identity, memberId, connectionId, answers.stream, answerPartLength).speaking(version);
     }
 
     @Override
@@ -267,9 +271,11 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
     }
 
     @Override
-    public void backUp(final long connectionId, final long backupId, final long leastSlot, final long bytesPerSecond)
+    public void backUp(
+        final long connectionId, final BackupKind kind, final long backupId, final long leastSlot,
+        final long bytesPerSecond)
     {
-        if (BackupIds.isHold(backupId))
+        if (kind == BackupKind.HOLD)
         {
             hold(connectionId);
             return;
@@ -277,7 +283,7 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
         final CommandsEncoder outbox = commandsOutbox(connectionId);
         if (outbox != null)
         {
-            order((feeds, backups) -> backups.start(connectionId, outbox, backupId, leastSlot, bytesPerSecond));
+            order((feeds, backups) -> backups.start(connectionId, outbox, kind, backupId, leastSlot, bytesPerSecond));
         }
     }
 
@@ -312,7 +318,8 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
                 return null;
             }
             link.commandsOutbox = new CommandsEncoder(identity, memberId, connectionId,
-                isNamedLog() ? link.commands.shares.newShare() : link.commands.stream::offerPaced);
+                isNamedLog() ? link.commands.shares.newShare() : link.commands.stream::offerPaced)
+                .speaking(link.version);
         }
         return link.commandsOutbox;
     }

@@ -26,7 +26,7 @@ import io.synod.server.ResponseLinks;
 import io.synod.simulator.mutant.TestScript;
 import io.synod.testkit.DirectCluster;
 import io.synod.transport.client.AckRuns;
-import io.synod.transport.client.MemberState;
+import io.synod.transport.client.ClientVersions;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.ReplyOutbox;
 
@@ -47,7 +47,7 @@ public final class LastingOutcomesTest implements ResponseLinks, MemberServices
         IntStream.range(0, 3).mapToObj(id -> ReplicaConfig.defaults(id, Membership.ofVoters(3))).toList());
     /** The acknowledged sequences and rejections, and the last request of an expired session, negated. */
     private final List<Long> told = new ArrayList<>();
-    private int version = MemberState.OUTCOMES_SINCE_VERSION;
+    private int version = ClientVersions.CURRENT;
     private boolean isUpgraded = true;
     private boolean isFull;
     private int leader;
@@ -246,7 +246,8 @@ public final class LastingOutcomesTest implements ResponseLinks, MemberServices
 
     @Override
     public ReplyOutbox open(
-        final long connectionId, final int repliesStreamId, final int commandsStreamId, final String responseChannel)
+        final long connectionId, final int repliesStreamId, final int commandsStreamId, final String responseChannel,
+        final int version)
     {
         return (ReplyOutbox)Proxy.newProxyInstance(ReplyOutbox.class.getClassLoader(),
             new Class<?>[]{ReplyOutbox.class}, (proxy, method, arguments) -> onReply(method.getName(), arguments));

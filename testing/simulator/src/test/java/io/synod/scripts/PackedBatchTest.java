@@ -244,7 +244,8 @@ public final class PackedBatchTest implements ResponseLinks, MemberServices
 
     @Override
     public ReplyOutbox open(
-        final long connectionId, final int repliesStreamId, final int commandsStreamId, final String responseChannel)
+        final long connectionId, final int repliesStreamId, final int commandsStreamId, final String responseChannel,
+        final int version)
     {
         return (ReplyOutbox)Proxy.newProxyInstance(
             ReplyOutbox.class.getClassLoader(), new Class<?>[]{ReplyOutbox.class}, (proxy, method, arguments) ->

@@ -5,11 +5,13 @@ import io.synod.codecs.client.AcksDecoder;
 import io.synod.protocol.Rejection;
 import io.synod.transport.FrameError;
 import io.synod.transport.FrameLayout;
+import io.synod.transport.upgrade.PreviousClientSchema;
 
 /** Reads and checks acknowledgements, whose {@linkplain AckRuns runs} must be in order. */
 final class AcksReader
 {
     private final AcksDecoder acks = new AcksDecoder();
+    private final RejectedCodec rejected = new RejectedCodec();
     private final AckRuns runs = new AckRuns();
 
     /** Validates a message and passes it to the inbox. The caller has checked its layout and its number of runs. */
@@ -43,6 +45,10 @@ final class AcksReader
             {
                 return refusal;
             }
+            if (Rejection.isRejection(firstSequence) && !PreviousClientSchema.is(frame.version()))
+            {
+                return FrameError.SEQUENCE;
+            }
             final boolean follows = runs.size() == 0 ||
                 firstRequestId == nextRequestId && firstSequence >= leastSequence;
             if (!follows)
@@ -55,6 +61,16 @@ final class AcksReader
         }
         inbox.onAcks(memberId, runs);
         return FrameError.NONE;
+    }
+
+    FrameError readRejected(final FrameLayout frame, final int memberId, final ReplyInbox inbox)
+    {
+        final FrameError refusal = rejected.read(frame, runs);
+        if (refusal == FrameError.NONE)
+        {
+            inbox.onAcks(memberId, runs);
+        }
+        return refusal;
     }
 
     /** Checks the first and the last element of a run: if both are valid, so are those between them. */

@@ -44,8 +44,10 @@ import io.synod.codecs.client.OpenProducerDecoder;
 import io.synod.codecs.client.OpenSessionDecoder;
 import io.synod.codecs.client.PlacementStatusDecoder;
 import io.synod.codecs.client.ProducerOpenedDecoder;
+import io.synod.codecs.client.RejectedDecoder;
 import io.synod.codecs.client.ResultDecoder;
 import io.synod.codecs.client.SavePositionDecoder;
+import io.synod.codecs.client.SaveStartDecoder;
 import io.synod.codecs.client.SavedPositionDecoder;
 import io.synod.codecs.client.SessionClosedDecoder;
 import io.synod.codecs.client.SessionExpiredDecoder;
@@ -85,8 +87,11 @@ final class ClientFormats
         .withBody(SavePositionDecoder.TEMPLATE_ID, SavePositionDecoder.BLOCK_LENGTH)
         .grownAt(SavePositionDecoder.TEMPLATE_ID, SavePositionDecoder.filterIdSinceVersion(),
             SavePositionDecoder.filterIdEncodingOffset())
+        .withBody(SaveStartDecoder.TEMPLATE_ID, SaveStartDecoder.BLOCK_LENGTH)
         .withBody(AskPositionDecoder.TEMPLATE_ID, AskPositionDecoder.BLOCK_LENGTH)
         .with(AskBackupDecoder.TEMPLATE_ID, AskBackupDecoder.BLOCK_LENGTH)
+        .grownAt(AskBackupDecoder.TEMPLATE_ID, AskBackupDecoder.kindSinceVersion(),
+            AskBackupDecoder.kindEncodingOffset())
         .with(TakeSnapshotDecoder.TEMPLATE_ID, TakeSnapshotDecoder.BLOCK_LENGTH)
         .with(ActivateVersionsDecoder.TEMPLATE_ID, ActivateVersionsDecoder.BLOCK_LENGTH)
         .with(SkipDecoder.TEMPLATE_ID, SkipDecoder.BLOCK_LENGTH)
@@ -102,6 +107,7 @@ final class ClientFormats
         .withBody(ProducerOpenedDecoder.TEMPLATE_ID, ProducerOpenedDecoder.BLOCK_LENGTH)
         .withGroup(AcksDecoder.TEMPLATE_ID, AcksDecoder.BLOCK_LENGTH,
             AcksDecoder.RunsDecoder.sbeBlockLength(), AckRuns.MAX_RUNS)
+        .with(RejectedDecoder.TEMPLATE_ID, RejectedDecoder.BLOCK_LENGTH)
         .with(ExpectedDecoder.TEMPLATE_ID, ExpectedDecoder.BLOCK_LENGTH)
         .with(SessionClosedDecoder.TEMPLATE_ID, SessionClosedDecoder.BLOCK_LENGTH)
         .with(SessionExpiredDecoder.TEMPLATE_ID, SessionExpiredDecoder.BLOCK_LENGTH)

@@ -2,6 +2,7 @@
 package io.synod.transport.client;
 
 import java.nio.charset.StandardCharsets;
+import java.util.function.BooleanSupplier;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -16,6 +17,7 @@ final class ClientHead extends HeadWriter
     static final int BLOCK = ClientHeaderEncoder.ENCODED_LENGTH;
 
     private final LinkSink sink;
+    private final ClientHeaderEncoder header = new ClientHeaderEncoder();
 
     /**
      * The connection id must not be 0. {@code maxLength} is the length of the longest head (everything before the body,
@@ -32,7 +34,7 @@ final class ClientHead extends HeadWriter
         ClientIdentity.requireMemberId(memberId);
         ClientIdentity.requireConnectionId(connectionId);
         this.sink = sink;
-        new ClientHeaderEncoder().wrap(buffer, 0)
+        header.wrap(buffer, 0)
             .clusterId(identity.clusterId())
             .connectionId(connectionId)
             .groupId(identity.groupId())
@@ -44,6 +46,20 @@ final class ClientHead extends HeadWriter
     {
         final byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
         return sendWithBody(templateId, blockLength, new UnsafeBuffer(bytes), 0, bytes.length);
+    }
+
+    /** Sends a frame whose header has a lower version, so that any receiver reads it by the rules of that version. */
+    boolean sendAs(final int version, final BooleanSupplier frame)
+    {
+        header.version(version);
+        try
+        {
+            return frame.getAsBoolean();
+        }
+        finally
+        {
+            header.version(ClientVersions.CURRENT);
+        }
     }
 
     @Override

@@ -64,6 +64,11 @@ final class ClientRules
         return refusal >= Refusals.NONE && refusal <= Refusals.TRUNCATED;
     }
 
+    static boolean isFeedRefusal(final int refusal)
+    {
+        return isRefusal(refusal) || refusal == Refusals.DAMAGED;
+    }
+
     static boolean isBackupRefusal(final int refusal)
     {
         return refusal == Refusals.NONE || refusal == Refusals.UNREADABLE || refusal == Refusals.BACKUP_LIMIT;
@@ -71,7 +76,7 @@ final class ClientRules
 
     static boolean isSessionEnd(final int reason)
     {
-        return reason >= SessionEnd.CLOSED && reason <= SessionEnd.UNKNOWN;
+        return reason >= SessionEnd.CLOSED && reason <= SessionEnd.TOO_LONG;
     }
 
     static boolean isRole(final int role)

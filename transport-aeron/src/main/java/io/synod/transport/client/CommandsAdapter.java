@@ -11,6 +11,8 @@ import io.synod.codecs.client.FeedStateDecoder;
 import io.synod.transport.CountedFrames;
 import io.synod.transport.FrameError;
 import io.synod.transport.FrameLayout;
+import io.synod.transport.upgrade.PreviousBackupIds;
+import io.synod.transport.upgrade.PreviousClientSchema;
 
 /**
  * Decodes the commands that members send to a subscribed client, with the same checks as {@link ReplyAdapter}. Does
@@ -106,7 +108,8 @@ public final class CommandsAdapter extends CountedFrames
         feedState.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final long subscriptionId = feedState.subscriptionId();
         final long nextSequence = feedState.nextSequence();
-        final int refusal = feedState.refusal();
+        final int refusal = PreviousClientSchema.is(frame.version()) &&
+            feedState.refusal() == PreviousClientSchema.DAMAGED_FEED ? Refusals.DAMAGED : feedState.refusal();
         if (!ClientRules.isId(subscriptionId))
         {
             return FrameError.SUBSCRIPTION;
@@ -115,7 +118,7 @@ public final class CommandsAdapter extends CountedFrames
         {
             return FrameError.SEQUENCE;
         }
-        if (!ClientRules.isRefusal(refusal))
+        if (!ClientRules.isFeedRefusal(refusal))
         {
             return FrameError.CODE;
         }
@@ -126,10 +129,11 @@ public final class CommandsAdapter extends CountedFrames
     private FrameError readBackupPart(final FrameLayout frame)
     {
         backupPart.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
-        final long backupId = backupPart.backupId();
+        final long backupId = PreviousClientSchema.is(frame.version()) ?
+            PreviousBackupIds.unmark(backupPart.backupId()) : backupPart.backupId();
         final long position = backupPart.position();
         final int refusal = backupPart.refusal();
-        if (!ClientRules.isId(backupId))
+        if (!ClientRules.isIdOrNone(backupId))
         {
             return FrameError.SUBSCRIPTION;
         }

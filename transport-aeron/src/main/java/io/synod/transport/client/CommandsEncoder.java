@@ -9,6 +9,7 @@ import io.synod.codecs.client.BackupPartEncoder;
 import io.synod.codecs.client.FeedStateEncoder;
 import io.synod.protocol.Entry;
 import io.synod.protocol.Verify;
+import io.synod.transport.upgrade.PreviousClientSchema;
 
 /**
  * Encodes commands and backups for one client. Does not allocate after construction, and does not copy commands. Not
@@ -25,6 +26,7 @@ public final class CommandsEncoder implements CommandsOutbox, BackupOutbox
     private final BackupPartEncoder backupPart = new BackupPartEncoder();
     private final ClientHead head;
     private final MutableDirectBuffer buffer;
+    private int clientVersion = ClientVersions.CURRENT;
 
     /** Creates an encoder for one member and one client, whose connection id must not be 0. */
     public CommandsEncoder(
@@ -32,6 +34,13 @@ public final class CommandsEncoder implements CommandsOutbox, BackupOutbox
     {
         head = new ClientHead(identity, memberId, connectionId, MAX_HEAD_LENGTH, sink);
         buffer = head.buffer;
+    }
+
+    /** Sets the client's version of the schema. */
+    public CommandsEncoder speaking(final int version)
+    {
+        clientVersion = version;
+        return this;
     }
 
     @Override
@@ -54,10 +63,11 @@ public final class CommandsEncoder implements CommandsOutbox, BackupOutbox
     @Override
     public boolean sendFeedState(final long subscriptionId, final long nextSequence, final int refusal)
     {
+        final boolean isUnknownCode = refusal == Refusals.DAMAGED && PreviousClientSchema.is(clientVersion);
         feedState.wrap(buffer, ClientHead.BLOCK)
             .subscriptionId(subscriptionId)
             .nextSequence(nextSequence)
-            .refusal(refusal);
+            .refusal(isUnknownCode ? PreviousClientSchema.DAMAGED_FEED : refusal);
         return head.send(FeedStateEncoder.TEMPLATE_ID, FeedStateEncoder.BLOCK_LENGTH, feedState.limit());
     }
 

@@ -3,15 +3,12 @@ package io.synod.transport.client;
 
 import io.synod.annotation.Internal;
 import io.synod.protocol.Ballot;
+import io.synod.transport.upgrade.PreviousClientSchema;
 
 /** What a member tells its clients: the leader that it knows, and the cluster's limits. Mutable and reusable. */
 @Internal
 public final class MemberState
 {
-    static final int POSITION_CHECKS_SINCE_VERSION = 7;
-    /** The first version whose clients understand SessionExpired, and refusals in acknowledgements. */
-    public static final int OUTCOMES_SINCE_VERSION = 7;
-
     private long leaderBallot;
     private boolean isLeader;
     private int durability;
@@ -23,7 +20,7 @@ public final class MemberState
     private boolean isJournalFull;
     private int refusal;
     private long formation;
-    private boolean checksPositions = true;
+    private int version = ClientVersions.CURRENT;
 
     /** Sets the ballot of the member's leader ({@link Ballot#NONE} if unknown), and whether the member leads. */
     public MemberState leader(final long newLeaderBallot, final boolean leads)
@@ -134,21 +131,27 @@ public final class MemberState
         return formation;
     }
 
-    public MemberState checksPositions(final boolean newChecksPositions)
+    /** Sets the member's version of the client schema, which its frames have in their header. */
+    public MemberState version(final int newVersion)
     {
-        checksPositions = newChecksPositions;
+        version = newVersion;
         return this;
+    }
+
+    public int version()
+    {
+        return version;
     }
 
     /** Whether the member takes conditions that have the time of their command. */
     public boolean checksPositions()
     {
-        return checksPositions;
+        return !PreviousClientSchema.is(version);
     }
 
-    /** Whether a leader takes subjects and conditions. Like wide windows, they need release 1.1.0 on all members. */
+    /** Whether a leader takes subjects and conditions. */
     public boolean takesSubjects()
     {
-        return wideWindow > 0;
+        return PreviousClientSchema.takesSubjects(version, wideWindow);
     }
 }

@@ -31,19 +31,10 @@ public final class Refusals
     /** For backups only: the member is already sending a backup. */
     public static final int BACKUP_LIMIT = 7;
 
-    /**
-     * For subscriptions only: this member's copy of the next command is damaged. It reuses a code that no release sends
-     * to a subscription, because released clients reject unknown codes. Any known code makes them try another member.
-     */
-    public static final int DAMAGED = CONNECTION_LIMIT;
+    /** For subscriptions only: this member's copy of the next command is damaged. */
+    public static final int DAMAGED = 8;
 
     private Refusals()
     {
-    }
-
-    /** Whether the refusal of a subscription reports damage. In any other reply, the same code is a limit. */
-    public static boolean isDamagedFeed(final int refusal)
-    {
-        return refusal == DAMAGED;
     }
 }

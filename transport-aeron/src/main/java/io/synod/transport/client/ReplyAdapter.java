@@ -23,6 +23,7 @@ import io.synod.codecs.client.MemberStateDecoder;
 import io.synod.codecs.client.NamedLogsStatusDecoder;
 import io.synod.codecs.client.PlacementStatusDecoder;
 import io.synod.codecs.client.ProducerOpenedDecoder;
+import io.synod.codecs.client.RejectedDecoder;
 import io.synod.codecs.client.ResultDecoder;
 import io.synod.codecs.client.SavedPositionDecoder;
 import io.synod.codecs.client.SessionClosedDecoder;
@@ -112,6 +113,7 @@ public final class ReplyAdapter extends CountedFrames
             case SessionOpenedDecoder.TEMPLATE_ID -> onSessionOpened(frame, memberId);
             case ProducerOpenedDecoder.TEMPLATE_ID -> onProducerOpened(frame, memberId);
             case AcksDecoder.TEMPLATE_ID -> acksReader.read(frame, memberId, inbox);
+            case RejectedDecoder.TEMPLATE_ID -> acksReader.readRejected(frame, memberId, inbox);
             case ExpectedDecoder.TEMPLATE_ID -> onExpected(frame, memberId);
             case SessionClosedDecoder.TEMPLATE_ID -> onSessionClosed(frame, memberId);
             case SessionExpiredDecoder.TEMPLATE_ID -> onSessionExpired(frame, memberId);
@@ -160,7 +162,7 @@ public final class ReplyAdapter extends CountedFrames
             .refusal(memberState.refusal())
             .formation(memberState.formation())
             .wideWindow(Math.max(0, memberState.wideWindow()))
-            .checksPositions(frame.version() >= MemberState.POSITION_CHECKS_SINCE_VERSION);
+            .version(frame.version());
         inbox.onMemberState(memberId, state);
         return FrameError.NONE;
     }

@@ -31,8 +31,10 @@ import io.synod.codecs.client.SkipStatusEncoder;
 import io.synod.codecs.client.SnapshotTakenEncoder;
 import io.synod.codecs.client.StartFoundEncoder;
 import io.synod.codecs.client.StatusEncoder;
+import io.synod.protocol.Rejection;
 import io.synod.protocol.Verify;
 import io.synod.session.ProducerState;
+import io.synod.transport.upgrade.PreviousClientSchema;
 
 /**
  * Encodes the answers of a member to one client. After construction it allocates only for lists of members and names.
@@ -54,6 +56,7 @@ public final class ReplyEncoder implements ReplyOutbox
     private final SessionOpenedEncoder sessionOpened = new SessionOpenedEncoder();
     private final ProducerOpenedEncoder producerOpened = new ProducerOpenedEncoder();
     private final AcksEncoder acks = new AcksEncoder();
+    private final RejectedCodec rejected = new RejectedCodec();
     private final ExpectedEncoder expected = new ExpectedEncoder();
     private final SessionClosedEncoder sessionClosed = new SessionClosedEncoder();
     private final ResultEncoder resultEncoder = new ResultEncoder();
@@ -75,6 +78,7 @@ public final class ReplyEncoder implements ReplyOutbox
 
     private final ClientHead head;
     private final MutableDirectBuffer buffer;
+    private int clientVersion = ClientVersions.CURRENT;
     private final int maxWholeAnswer;
 
     /** Creates an encoder for one member and one client. The connection id is not 0. */
@@ -96,6 +100,13 @@ public final class ReplyEncoder implements ReplyOutbox
         head = new ClientHead(
             identity, memberId, connectionId, Math.max(MAX_ACKS_LENGTH, MAX_STATUS_LENGTH), sink);
         buffer = head.buffer;
+    }
+
+    /** Sets the client's version of the schema. */
+    public ReplyEncoder speaking(final int version)
+    {
+        clientVersion = version;
+        return this;
     }
 
     @Override
@@ -142,6 +153,10 @@ public final class ReplyEncoder implements ReplyOutbox
     public boolean sendAcks(final AckRuns runs)
     {
         final int size = runs.size();
+        if (size > 0 && Rejection.isRejection(runs.firstSequence(0)) && !PreviousClientSchema.is(clientVersion))
+        {
+            return rejected.send(head, runs);
+        }
         acks.wrap(buffer, ClientHead.BLOCK)
             .sessionId(runs.sessionId())
             .durability(runs.durability());
@@ -168,9 +183,10 @@ public final class ReplyEncoder implements ReplyOutbox
     @Override
     public boolean sendSessionClosed(final long sessionId, final int reason)
     {
+        final boolean isUnknownCode = reason == SessionEnd.TOO_LONG && PreviousClientSchema.is(clientVersion);
         sessionClosed.wrap(buffer, ClientHead.BLOCK)
             .sessionId(sessionId)
-            .reason(reason);
+            .reason(isUnknownCode ? PreviousClientSchema.CLOSED_OR_TOO_LONG : reason);
         return head.send(
             SessionClosedEncoder.TEMPLATE_ID, SessionClosedEncoder.BLOCK_LENGTH, sessionClosed.limit());
     }

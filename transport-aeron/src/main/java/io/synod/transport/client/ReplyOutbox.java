@@ -28,7 +28,7 @@ public interface ReplyOutbox
      */
     boolean sendProducerOpened(long nonce, long result, long epoch, ProducerState state);
 
-    /** Acknowledges one or more decided requests. */
+    /** Acknowledges one or more decided requests. A run of rejected requests must be the only run. */
     boolean sendAcks(AckRuns runs);
 
     /** Refuses a request that is out of order, and reports the next request id that would be accepted. */

@@ -25,6 +25,7 @@ import io.synod.codecs.client.KeepAliveEncoder;
 import io.synod.codecs.client.OpenProducerEncoder;
 import io.synod.codecs.client.OpenSessionEncoder;
 import io.synod.codecs.client.SavePositionEncoder;
+import io.synod.codecs.client.SaveStartEncoder;
 import io.synod.codecs.client.SkipEncoder;
 import io.synod.codecs.client.SubscribeEncoder;
 import io.synod.codecs.client.SubscribeFilteredEncoder;
@@ -34,6 +35,9 @@ import io.synod.protocol.AppendRequest;
 import io.synod.protocol.ConfigException;
 import io.synod.session.ProducerClaim;
 import io.synod.support.SubjectFilter;
+import io.synod.transport.upgrade.PreviousBackupIds;
+import io.synod.transport.upgrade.PreviousClientSchema;
+import io.synod.transport.upgrade.PreviousStarts;
 
 /** Encodes the requests of a client to one member. Does not allocate after construction, and does not copy commands. */
 @Internal
@@ -72,6 +76,7 @@ public final class RequestEncoder implements RequestOutbox
     private final AppendWriter appends = new AppendWriter();
     private final ClientHead head;
     private final MutableDirectBuffer buffer;
+    private int memberVersion = ClientVersions.CURRENT;
 
     /** Creates an encoder for one client and one member. The client picks a random connection id other than 0. */
     public RequestEncoder(
@@ -79,6 +84,18 @@ public final class RequestEncoder implements RequestOutbox
     {
         head = new ClientHead(identity, memberId, connectionId, MAX_HEAD_LENGTH, sink);
         buffer = head.buffer;
+    }
+
+    /** Sets the member's version of the schema. */
+    public RequestEncoder speaking(final int version)
+    {
+        memberVersion = version;
+        return this;
+    }
+
+    public int memberVersion()
+    {
+        return memberVersion;
     }
 
     @Override
@@ -224,12 +241,21 @@ public final class RequestEncoder implements RequestOutbox
     }
 
     @Override
-    public boolean sendAskBackup(final long backupId, final long leastSlot, final long bytesPerSecond)
+    public boolean sendAskBackup(
+        final BackupKind kind, final long backupId, final long leastSlot, final long bytesPerSecond)
     {
         askBackup.wrap(buffer, ClientHead.BLOCK)
             .backupId(backupId)
             .leastSlot(leastSlot)
-            .bytesPerSecond(bytesPerSecond);
+            .bytesPerSecond(bytesPerSecond)
+            .kind(kind.ordinal());
+        if (PreviousClientSchema.is(memberVersion))
+        {
+            askBackup.backupId(PreviousBackupIds.mark(backupId, kind.ordinal()));
+            final int length = AskBackupEncoder.kindEncodingOffset();
+            return head.sendAs(
+                memberVersion, () -> head.send(AskBackupEncoder.TEMPLATE_ID, length, ClientHead.BLOCK + length));
+        }
         return head.send(AskBackupEncoder.TEMPLATE_ID, AskBackupEncoder.BLOCK_LENGTH, askBackup.limit());
     }
 
@@ -282,6 +308,24 @@ public final class RequestEncoder implements RequestOutbox
             .nextSequence(nextSequence)
             .filterId(filterId);
         return head.sendWithText(SavePositionEncoder.TEMPLATE_ID, SavePositionEncoder.BLOCK_LENGTH, name);
+    }
+
+    @Override
+    public boolean sendSaveStart(final long nonce, final String name, final long sequence, final long timeNs)
+    {
+        if (PreviousClientSchema.is(memberVersion))
+        {
+            savePosition.wrap(buffer, ClientHead.BLOCK)
+                .nonce(nonce)
+                .nextSequence(sequence != 0 ? PreviousStarts.ofSequence(sequence) : PreviousStarts.ofTime(timeNs));
+            return head.sendAs(memberVersion, () ->
+                head.sendWithText(SavePositionEncoder.TEMPLATE_ID, SavePositionEncoder.filterIdEncodingOffset(), name));
+        }
+        new SaveStartEncoder().wrap(buffer, ClientHead.BLOCK)
+            .nonce(nonce)
+            .sequence(sequence)
+            .timeNs(timeNs);
+        return head.sendWithText(SaveStartEncoder.TEMPLATE_ID, SaveStartEncoder.BLOCK_LENGTH, name);
     }
 
     @Override

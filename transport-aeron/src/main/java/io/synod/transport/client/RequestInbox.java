@@ -21,24 +21,6 @@ public interface RequestInbox
     /** The lowest rate of a backup, in bytes per second. */
     long MIN_BACKUP_RATE = 1 << 16;
 
-    /**
-     * Backup ids above this value mark provisional backups. The member does not record such a backup as its last
-     * backup, because it may be only one part of a backup of several logs.
-     */
-    long PROVISIONAL_BACKUPS = 1L << 48;
-
-    /**
-     * This backup id requests no data, but tells the member to record that a complete backup was written. The member
-     * acknowledges it with an empty backup part.
-     */
-    long BACKUP_CONFIRMATION = 1L << 49;
-
-    /**
-     * This backup id requests no data either. Until the connection ends, the member keeps what a later backup needs to
-     * end the log at any command from now on. There is no reply, which would need a command stream for each log.
-     */
-    long BACKUP_HOLD = BACKUP_CONFIRMATION + 1;
-
     /** Called when a client connects. It supports the schema {@code version}, and must not be sent newer messages. */
     void onConnect(
         long connectionId, int repliesStreamId, int commandsStreamId, String responseChannel, int version);
@@ -84,9 +66,11 @@ public interface RequestInbox
 
     void onSkip(long connectionId, long nonce, SkipRequest request);
 
-    void onAskBackup(long connectionId, long backupId, long leastSlot, long bytesPerSecond);
+    void onAskBackup(long connectionId, BackupKind kind, long backupId, long leastSlot, long bytesPerSecond);
 
     void onSavePosition(long connectionId, long nonce, String name, long nextSequence, long filterId);
+
+    void onSaveStart(long connectionId, long nonce, String name, long sequence, long timeNs);
 
     void onAskStart(long connectionId, long nonce, long timeNs, String name);
 

@@ -80,11 +80,12 @@ public interface RequestOutbox
     /**
      * Asks for a backup of the member's log.
      *
-     * @param backupId chosen by the client, at least 1. While this backup is being sent, asking again has no effect.
+     * @param backupId       chosen by the client: at least 1 for a copy, and otherwise 0. While a copy is being sent,
+     *                       asking again has no effect.
      * @param leastSlot      the backup begins once the member knows this slot to be decided.
      * @param bytesPerSecond the greatest rate, at least {@link RequestInbox#MIN_BACKUP_RATE}.
      */
-    boolean sendAskBackup(long backupId, long leastSlot, long bytesPerSecond);
+    boolean sendAskBackup(BackupKind kind, long backupId, long leastSlot, long bytesPerSecond);
 
     /**
      * Asks to save a named subscription's position, which is the next sequence that it needs. A sequence of 0 removes
@@ -98,6 +99,12 @@ public interface RequestOutbox
     {
         return sendSavePosition(nonce, name, nextSequence, 0);
     }
+
+    /**
+     * Asks to save the start of a new named subscription that the log has not reached yet: a sequence, or a time if the
+     * sequence is 0. The response is that of {@code sendSavePosition}.
+     */
+    boolean sendSaveStart(long nonce, String name, long sequence, long timeNs);
 
     /**
      * Asks where a subscription starts.

@@ -18,6 +18,7 @@ import io.synod.codecs.client.KeepAliveDecoder;
 import io.synod.codecs.client.OpenProducerDecoder;
 import io.synod.codecs.client.OpenSessionDecoder;
 import io.synod.codecs.client.SavePositionDecoder;
+import io.synod.codecs.client.SaveStartDecoder;
 import io.synod.codecs.client.SkipDecoder;
 import io.synod.codecs.client.SubscribeDecoder;
 import io.synod.codecs.client.SubscribeFilteredDecoder;
@@ -32,6 +33,9 @@ import io.synod.transport.FieldRules;
 import io.synod.transport.FrameError;
 import io.synod.transport.FrameLayout;
 import io.synod.transport.MachineStep;
+import io.synod.transport.upgrade.PreviousBackupIds;
+import io.synod.transport.upgrade.PreviousClientSchema;
+import io.synod.transport.upgrade.PreviousStarts;
 
 /**
  * Reads the request in a frame that has passed {@link ClientFrameCheck}. Checks each field, and then calls the inbox
@@ -89,6 +93,7 @@ final class RequestReader
             case ActivateVersionsDecoder.TEMPLATE_ID -> onActivateVersions(frame, connectionId);
             case ChangeMemberDecoder.TEMPLATE_ID -> onChangeMember(frame, connectionId);
             case SavePositionDecoder.TEMPLATE_ID -> onSavePosition(frame, connectionId);
+            case SaveStartDecoder.TEMPLATE_ID -> onSaveStart(frame, connectionId);
             case AskPositionDecoder.TEMPLATE_ID -> onAskPosition(frame, connectionId);
             case AskStartDecoder.TEMPLATE_ID -> onAskStart(frame, connectionId);
             case AssignSubscriptionDecoder.TEMPLATE_ID -> onAssignSubscription(frame, connectionId);
@@ -301,7 +306,13 @@ final class RequestReader
         askBackup.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final long backupId = askBackup.backupId();
         final long leastSlot = askBackup.leastSlot();
-        if (!ClientRules.isId(backupId))
+        final BackupKind kind = BackupKind.of(
+            PreviousClientSchema.is(frame.version()) ? PreviousBackupIds.kindOf(backupId) : askBackup.kind());
+        if (kind == null)
+        {
+            return FrameError.CODE;
+        }
+        if (!ClientRules.isIdOrNone(backupId) || backupId == 0 && kind.isCopy())
         {
             return FrameError.SUBSCRIPTION;
         }
@@ -313,7 +324,7 @@ final class RequestReader
         {
             return FrameError.RANGE;
         }
-        inbox.onAskBackup(connectionId, backupId, leastSlot, askBackup.bytesPerSecond());
+        inbox.onAskBackup(connectionId, kind, backupId, leastSlot, askBackup.bytesPerSecond());
         return FrameError.NONE;
     }
 
@@ -356,9 +367,31 @@ final class RequestReader
         {
             return FrameError.SUBSCRIPTION;
         }
+        if (PreviousClientSchema.is(frame.version()) && PreviousStarts.isStart(nextSequence))
+        {
+            inbox.onSaveStart(connectionId, savePosition.nonce(), frame.bodyText(),
+                PreviousStarts.sequence(nextSequence), PreviousStarts.timeNs(nextSequence));
+            return FrameError.NONE;
+        }
         final long filterId =
-            frame.version() < SavePositionDecoder.filterIdSinceVersion() ? 0 : savePosition.filterId();
+            PreviousClientSchema.is(frame.version()) ? 0 : savePosition.filterId();
         inbox.onSavePosition(connectionId, savePosition.nonce(), frame.bodyText(), nextSequence, filterId);
+        return FrameError.NONE;
+    }
+
+    private FrameError onSaveStart(final FrameLayout frame, final long connectionId)
+    {
+        final SaveStartDecoder start =
+            new SaveStartDecoder().wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
+        if (start.sequence() < 0 || start.timeNs() < 0 || start.sequence() != 0 && start.timeNs() != 0)
+        {
+            return FrameError.RANGE;
+        }
+        if (!ClientRules.hasNameBody(frame))
+        {
+            return FrameError.SUBSCRIPTION;
+        }
+        inbox.onSaveStart(connectionId, start.nonce(), frame.bodyText(), start.sequence(), start.timeNs());
         return FrameError.NONE;
     }
 

@@ -16,6 +16,9 @@ public final class SessionEnd
     /** The log does not know the session: it was closed, has expired, or never existed. */
     public static final int UNKNOWN = 3;
 
+    /** The leader has closed it, because its oldest atomic append is too long for one entry. */
+    public static final int TOO_LONG = 4;
+
     private SessionEnd()
     {
     }

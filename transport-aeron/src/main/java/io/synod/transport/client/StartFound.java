@@ -17,6 +17,6 @@ public record StartFound(long sequence, long savedSequence)
     /** In place of a time in the request: asks the leader for the end of the log. */
     public static final long END_OF_LOG = -1;
 
-    /** Means that the search is not finished. The member first answers each request with this, without delay. */
+    /** Means that the search is not finished. Only members and clients of 1.1.0 exchange it. */
     public static final StartFound PENDING = new StartFound(0, 0);
 }

@@ -7,6 +7,7 @@ import io.synod.codecs.client.ActivateVersionsDecoder;
 import io.synod.codecs.client.AppendWideDecoder;
 import io.synod.codecs.client.CreditDecoder;
 import io.synod.codecs.client.OpenProducerDecoder;
+import io.synod.codecs.client.RejectedDecoder;
 import io.synod.codecs.client.SessionExpiredDecoder;
 import io.synod.codecs.client.SkipDecoder;
 import io.synod.transport.FrameError;
@@ -42,7 +43,8 @@ final class Adapters
         }
         final boolean isLaterRequest = templateId == ActivateVersionsDecoder.TEMPLATE_ID ||
             templateId == SkipDecoder.TEMPLATE_ID ||
-            templateId >= AppendWideDecoder.TEMPLATE_ID && templateId != SessionExpiredDecoder.TEMPLATE_ID ||
+            templateId >= AppendWideDecoder.TEMPLATE_ID && templateId != SessionExpiredDecoder.TEMPLATE_ID &&
+            templateId != RejectedDecoder.TEMPLATE_ID ||
             templateId >= CreditDecoder.TEMPLATE_ID && templateId <= OpenProducerDecoder.TEMPLATE_ID;
         if (templateId >= FIRST_ANSWER && !isLaterRequest)
         {

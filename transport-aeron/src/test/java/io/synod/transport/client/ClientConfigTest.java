@@ -111,8 +111,8 @@ class ClientConfigTest
 
         final List<Long> refusals = constantsOf(Refusals.class);
         assertTrue(refusals.stream().mapToInt(Long::intValue)
-            .allMatch(code -> ClientRules.isRefusal(code) || ClientRules.isBackupRefusal(code)));
-        assertFalse(ClientRules.isRefusal(refusals.size()));
+            .allMatch(code -> ClientRules.isFeedRefusal(code) || ClientRules.isBackupRefusal(code)));
+        assertFalse(ClientRules.isFeedRefusal(refusals.size()));
         assertFalse(ClientRules.isBackupRefusal(refusals.size()));
 
         final List<Long> ends = constantsOf(SessionEnd.class);

@@ -24,7 +24,8 @@ final class ClientLoopback
     /** From a client that speaks this version. */
     static Outboxes to(final Inboxes inbox, final int version)
     {
-        final InvocationHandler answers = (proxy, method, said) ->
+        final InvocationHandler answers = (proxy, method, said) -> said[0] instanceof MemberState state ?
+            Calls.pass(method, Inboxes.class, inbox, ClientFrames.MEMBER, state.version(version)) :
             Calls.pass(method, Inboxes.class, inbox, ClientFrames.MEMBER, said);
         return new Outboxes(
             Calls.to(RequestOutbox.class, (proxy, method, said) -> switch (method.getName())

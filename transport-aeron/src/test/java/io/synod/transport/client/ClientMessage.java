@@ -14,6 +14,7 @@ import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.Entry;
 import io.synod.protocol.EntryKind;
 import io.synod.protocol.Proposal;
+import io.synod.protocol.Rejection;
 import io.synod.session.ProducerClaim;
 import io.synod.session.ProducerState;
 import io.synod.session.RecentSequences;
@@ -53,6 +54,9 @@ enum ClientMessage
     ASK_POSITION_FIRST,
     ASK_START,
     ASK_BACKUP,
+    ASK_BACKUP_HOLD,
+    SAVE_START,
+    SAVE_START_TIME,
     MEMBER_STATE,
     MEMBER_STATE_REFUSING,
     SESSION_OPENED,
@@ -61,6 +65,9 @@ enum ClientMessage
     PRODUCER_OPENED_NOT,
     ACKS,
     ACKS_FULL,
+    REJECTED,
+    REJECTED_ATOMIC,
+    REJECTED_REPLACED,
     EXPECTED,
     SESSION_CLOSED,
     SESSION_EXPIRED,
@@ -92,6 +99,7 @@ enum ClientMessage
     COMMANDS,
     COMMANDS_REST,
     FEED_STATE,
+    FEED_STATE_DAMAGED,
     BACKUP_PART,
     BACKUP_PART_REFUSING;
 
@@ -132,7 +140,7 @@ enum ClientMessage
             case ASK_POSITION -> to.requests().sendAskPosition(NONCE, "billing");
             case ASK_POSITION_FIRST -> to.requests().sendAskPosition(NONCE, "");
             case ASK_START -> to.requests().sendAskStart(NONCE, StartFound.END_OF_LOG, "billing");
-            case ASK_BACKUP -> to.requests().sendAskBackup(5, 18, 1 << 20);
+            case ASK_BACKUP -> to.requests().sendAskBackup(BackupKind.COPY, 5, 18, 1 << 20);
             case TAKE_SNAPSHOT -> to.requests().sendTakeSnapshot(NONCE);
             case ACTIVATE_VERSIONS -> to.requests().sendActivateVersions(NONCE);
             case CHANGE_MEMBER -> to.requests().sendChangeMember(NONCE, new MemberOrder(MemberChange.PRIORITY, 3, 7));
@@ -175,6 +183,14 @@ enum ClientMessage
     {
         return switch (this)
         {
+            case ASK_BACKUP_HOLD -> to.requests().sendAskBackup(BackupKind.HOLD, 0, 0, 1 << 20);
+            case SAVE_START -> to.requests().sendSaveStart(NONCE, "billing", 5000, 0);
+            case SAVE_START_TIME -> to.requests().sendSaveStart(NONCE, "billing", 0, 1_700_000_000_123_456_000L);
+            case REJECTED -> to.answers().sendAcks(rejected(Rejection.of(Rejection.CONFLICT, 1001), 1));
+            case REJECTED_ATOMIC -> to.answers().sendAcks(rejected(Rejection.ofCause(Rejection.NOT_PERMITTED) + 1, 2));
+            case REJECTED_REPLACED ->
+                to.answers().sendAcks(rejected(Rejection.ofSubstitute(Rejection.LIMIT_REACHED, 1001), 1));
+            case FEED_STATE_DAMAGED -> to.commands().sendFeedState(3, 1003, Refusals.DAMAGED);
             case SESSION_EXPIRED -> to.answers().sendSessionExpired(SESSION, 41);
             case APPEND_ATOMIC -> to.requests().sendAppend(threeCommands(AppendRequest.ATOMIC));
             case APPEND_WIDE -> to.requests().sendAppend(threeCommands(AppendRequest.PLAIN).wideAfter(3));
@@ -201,6 +217,13 @@ enum ClientMessage
     byte[] frame()
     {
         return ClientFrames.of(this::send);
+    }
+
+    private static AckRuns rejected(final long rejection, final int requests)
+    {
+        final AckRuns runs = new AckRuns().start(SESSION, 1);
+        runs.addRun(42, rejection, requests);
+        return runs;
     }
 
     private static AppendRequest threeCommands(final int flags)

@@ -251,6 +251,14 @@ final class RangeInboxes implements Inboxes
     }
 
     @Override
+    public void onSaveStart(
+        final long connectionId, final long nonce, final String name, final long sequence, final long timeNs)
+    {
+        from(connectionId);
+        that(!name.isEmpty() && sequence >= 0 && timeNs >= 0 && (sequence == 0 || timeNs == 0));
+    }
+
+    @Override
     public void onAskPosition(final long connectionId, final long nonce, final String after)
     {
         from(connectionId);
@@ -320,7 +328,7 @@ final class RangeInboxes implements Inboxes
     {
         from(memberId);
         isId(sessionId);
-        that(reason >= 1 && reason <= 3);
+        that(reason >= 1 && reason <= 4);
     }
 
     @Override
@@ -330,7 +338,7 @@ final class RangeInboxes implements Inboxes
         from(memberId);
         isId(subscriptionId);
         isId(nextSequence);
-        that(refusal >= 0 && refusal <= 5);
+        that(refusal >= 0 && refusal <= 5 || refusal == 8);
     }
 
     @Override
@@ -574,10 +582,12 @@ final class RangeInboxes implements Inboxes
 
     @Override
     public void onAskBackup(
-        final long connectionId, final long backupId, final long leastSlot, final long bytesPerSecond)
+        final long connectionId, final BackupKind kind, final long backupId, final long leastSlot,
+        final long bytesPerSecond)
     {
         from(connectionId);
-        isId(backupId);
+        isIdOrNone(backupId);
+        that(backupId != 0 || kind == BackupKind.CONFIRMATION || kind == BackupKind.HOLD);
         isIdOrNone(leastSlot);
         that(bytesPerSecond >= 1 << 16);
     }
@@ -593,7 +603,7 @@ final class RangeInboxes implements Inboxes
         final int length)
     {
         from(memberId);
-        isId(backupId);
+        isIdOrNone(backupId);
         that(position >= 0 && (refusal == 0 || refusal == 6 || refusal == 7));
         isPiece(buffer, offset, length);
     }

@@ -21,6 +21,7 @@ import io.synod.simulator.plan.DiskOptions;
 import io.synod.simulator.plan.SimRandom;
 import io.synod.snapshot.SnapshotInfo;
 import io.synod.snapshot.SnapshotStore;
+import io.synod.transport.client.BackupKind;
 import io.synod.transport.client.Refusals;
 
 /** A member's retention limits, and the faults and backups of its snapshots. */
@@ -110,7 +111,7 @@ public final class SimSnapshots extends SimPart
                 backup.putBytes((int)position, buffer, offset, partLength);
                 length[0] = refusal == Refusals.NONE ? position + partLength : Long.MIN_VALUE;
                 return true;
-            }, 1, 0, Long.MAX_VALUE);
+            }, BackupKind.COPY, 1, 0, Long.MAX_VALUE);
             long nowNs = events.nowNs();
             while (sender.work(parts.replica.decidedThrough(), nowNs) > 0)
             {
