@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod;
 
-import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
 /** A subscription that reports the commands that retention has deleted, and continues after them. */
-final class AcrossGaps extends DelegatingSubscription
+final class AcrossGaps extends Resubscribing
 {
     private final Consumer<LogTruncatedException> onGap;
     private final LongFunction<Subscription> resume;
@@ -29,35 +28,13 @@ final class AcrossGaps extends DelegatingSubscription
         }
         catch (final LogTruncatedException ex)
         {
-            pass(ex);
+            resubscribe(ex);
             return 0;
         }
     }
 
     @Override
-    public int poll(final int limit, final Duration timeout) throws InterruptedException
-    {
-        final long startNs = System.nanoTime();
-        Duration left = timeout;
-        while (true)
-        {
-            try
-            {
-                return commands.poll(limit, left);
-            }
-            catch (final LogTruncatedException ex)
-            {
-                pass(ex);
-                left = timeout.isNegative() ? timeout : timeout.minusNanos(System.nanoTime() - startNs);
-                if (returnsOnSkip || left.isNegative())
-                {
-                    return 0;
-                }
-            }
-        }
-    }
-
-    private void pass(final LogTruncatedException gap)
+    void resubscribe(final LogTruncatedException gap)
     {
         if (gap.wantedSequence() != commands.nextSequence())
         {

@@ -2,14 +2,13 @@
 package io.synod;
 
 import java.lang.System.Logger.Level;
-import java.time.Duration;
 
 /**
  * A subscription that starts at the oldest retained command. It first asks for command 1. Whenever the log reports that
  * the requested command was truncated, it warns and subscribes again at the log's first command. Once a command has
  * been delivered, a truncation would leave a gap, so the exception is passed to the caller.
  */
-final class FromOldest extends DelegatingSubscription
+final class FromOldest extends Resubscribing
 {
     private final OrderedLog log;
     private final CommandHandler handler;
@@ -38,31 +37,13 @@ final class FromOldest extends DelegatingSubscription
             }
             catch (final LogTruncatedException ex)
             {
-                restartAfter(ex);
+                resubscribe(ex);
             }
         }
     }
 
     @Override
-    public int poll(final int limit, final Duration timeout) throws InterruptedException
-    {
-        final long startNs = System.nanoTime();
-        Duration left = timeout;
-        while (true)
-        {
-            try
-            {
-                return commands.poll(limit, left);
-            }
-            catch (final LogTruncatedException ex)
-            {
-                restartAfter(ex);
-                left = timeout.isNegative() ? timeout : timeout.minusNanos(System.nanoTime() - startNs);
-            }
-        }
-    }
-
-    private void restartAfter(final LogTruncatedException truncation)
+    void resubscribe(final LogTruncatedException truncation)
     {
         // Check the position too: a filtered view of the log can skip commands without calling the handler.
         if (hasDelivered || commands.nextSequence() != fromSequence)

@@ -108,9 +108,9 @@ public final class MachineBridge implements MachinePort
     }
 
     @Override
-    public boolean checkHoldsCommand()
+    public boolean tryHoldCommand()
     {
-        return rollout.checkHoldsCommand();
+        return rollout.tryHoldCommand();
     }
 
     @Override
@@ -129,14 +129,6 @@ public final class MachineBridge implements MachinePort
     public void onAnswersTaken(final long sessionId, final long throughRequest)
     {
         mailbox.inbox().putTaken(sessionId, throughRequest);
-    }
-
-    @Override
-    public void onAnswerTooLong()
-    {
-        mailbox.report(new IllegalStateException("the state machine returned an answer longer than " +
-            AnswerLimits.MAX_PART_LENGTH + " bytes, which the client's release of Synod cannot receive. The " +
-            "client got an error instead: upgrade the client"));
     }
 
     @Override

@@ -75,8 +75,8 @@ public interface MachinePort
         return MachineMethod.NONE;
     }
 
-    /** See {@link MemberServices#checkHoldsCommand}. */
-    default boolean checkHoldsCommand()
+    /** See {@link MemberServices#tryHoldCommand}. */
+    default boolean tryHoldCommand()
     {
         return false;
     }
@@ -89,10 +89,5 @@ public interface MachinePort
     default void onAnswersTaken(final long sessionId, final long throughRequest)
     {
         // No answers are retained.
-    }
-
-    default void onAnswerTooLong()
-    {
-        // There are no answers.
     }
 }

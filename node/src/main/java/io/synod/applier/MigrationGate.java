@@ -76,8 +76,8 @@ final class MigrationGate
             !mailbox.snapshots().services().isAnyLarge();
     }
 
-    /** Called for a leader's poll. Returns whether a recent state of this member has passed. */
-    boolean checkHasPassed(final VersionedPart part, final long nowNs)
+    /** Refreshes the trial for a leader's poll. Returns whether a recent state of this member has passed. */
+    boolean pollTrial(final VersionedPart part, final long nowNs)
     {
         final MigrationTrial trial = trialOf(part);
         if (trial != null && hasCaughtUp())

@@ -89,8 +89,8 @@ public final class VersionRollout extends VersionReplies
         isOrderNew = replica.role() == Role.LEADER && isAnyPending();
     }
 
-    /** Whether a client's command must wait, so that an activation precedes it. */
-    public boolean checkHoldsCommand()
+    /** Holds a client's command back if an activation must precede it. Returns whether it did. */
+    public boolean tryHoldCommand()
     {
         if (!isAnyPending() || replica.role() != Role.LEADER)
         {
@@ -239,7 +239,7 @@ public final class VersionRollout extends VersionReplies
     @Override
     boolean checkMayReport(final VersionedPart part)
     {
-        return migrations.checkHasPassed(part, workedNs);
+        return migrations.pollTrial(part, workedNs);
     }
 
     @Override

@@ -134,14 +134,14 @@ final class ClientCallbacks implements MemberServices
     }
 
     @Override
-    public boolean checkHoldsCommand()
+    public boolean tryHoldCommand()
     {
         final CommandHold hold = control.hold();
         if (hold.awaitsConfirmation())
         {
             hold.onHeard(status.heard(), parts.current().get().members());
         }
-        return parts.replica().role() == Role.LEADER && hold.holdsCommands() || parts.machine().checkHoldsCommand();
+        return parts.replica().role() == Role.LEADER && hold.holdsCommands() || parts.machine().tryHoldCommand();
     }
 
     @Override

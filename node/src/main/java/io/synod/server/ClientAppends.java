@@ -95,7 +95,7 @@ final class ClientAppends
         {
             return true;
         }
-        if (services.checkHoldsCommand())
+        if (services.tryHoldCommand())
         {
             return onNoCapacity(connection, requestId, nowNs);
         }
@@ -137,7 +137,7 @@ final class ClientAppends
         final Connection connection = connections.served(connectionId);
         if (connection == null || connection.sessionId != request.sessionId() ||
             connection.takenThrough != request.firstRequestId() - 1 ||
-            !throttle.isOff() || services.checksCommands() || services.checkHoldsCommand())
+            !throttle.isOff() || services.checksCommands() || services.tryHoldCommand())
         {
             return 0;
         }

@@ -130,8 +130,8 @@ public interface MemberServices
         return MachineMethod.NONE;
     }
 
-    /** Whether a client's command must wait, for example for the activation of a state machine's version. */
-    default boolean checkHoldsCommand()
+    /** Holds a client's command back if it must wait, as for a version's activation. Returns whether it did. */
+    default boolean tryHoldCommand()
     {
         return false;
     }

@@ -163,13 +163,13 @@ final class VersionRolloutTest
         }
         assertEquals(0, activations());
 
-        assertTrue(rollout.checkHoldsCommand());
+        assertTrue(rollout.tryHoldCommand());
         work(1);
         rollout.onVersionReport(peer(2), polls.get(peer(2)), agreement());
         work(1);
 
         assertEquals(1, activations());
-        assertFalse(rollout.checkHoldsCommand());
+        assertFalse(rollout.tryHoldCommand());
     }
 
     @Test
@@ -209,7 +209,7 @@ final class VersionRolloutTest
         final long session = replica.openSession();
         assertEquals(1, replica.offer(session, 1, new UnsafeBuffer(new byte[1]), 0, 1));
         work(1);
-        assertFalse(rollout.checkHoldsCommand());
+        assertFalse(rollout.tryHoldCommand());
         while (replica.tick() > 0)
         {
             assertEquals(Role.LEADER, replica.role());
@@ -217,11 +217,11 @@ final class VersionRolloutTest
 
         polls.forEach((id, poll) -> rollout.onVersionReport(id, poll, agreement()));
         rollout.work(cluster.nowNs());
-        assertTrue(rollout.checkHoldsCommand());
+        assertTrue(rollout.tryHoldCommand());
         work(100);
 
         assertEquals(1, activations());
-        assertFalse(rollout.checkHoldsCommand());
+        assertFalse(rollout.tryHoldCommand());
     }
 
     private VersionedPart.Definition definitionAt(final int level)
@@ -250,7 +250,7 @@ final class VersionRolloutTest
         featureLevel = level;
         schemaVersions[peer(2)] = -1;
         work(4001);
-        assertTrue(rollout.checkHoldsCommand());
+        assertTrue(rollout.tryHoldCommand());
         rollout.onVersionReport(peer(1), polls.get(peer(1)), agreement());
 
         assertEquals(definitionAt(level).activation().capacity(), activatedLength());

@@ -80,7 +80,7 @@ final class AppendRunsTest
         }
 
         @Override
-        public boolean checkHoldsCommand()
+        public boolean tryHoldCommand()
         {
             return isHolding;
         }

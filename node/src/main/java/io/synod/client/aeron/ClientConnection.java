@@ -170,7 +170,7 @@ public final class ClientConnection implements AutoCloseable
     /** Does the shared work only, which is safe while another thread uses this connection. */
     int workShared()
     {
-        return shared.work(this, false);
+        return shared.work(this, SharedChannels.Phase.OPEN);
     }
 
     /** Transmits the queued frames, or wakes a thread that will. Needed by a connection that skips the shared work. */
@@ -325,7 +325,7 @@ public final class ClientConnection implements AutoCloseable
     public int workWhileClosing()
     {
         links.settle();
-        return shared.work(this, true);
+        return shared.work(this, SharedChannels.Phase.CLOSING);
     }
 
     public int pollReplies()

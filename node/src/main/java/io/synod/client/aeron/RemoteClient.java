@@ -70,6 +70,7 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
     private final ClientConnection connection;
     private final ClientCore core;
     private final ClientTimes times;
+    private final SessionCloser closer;
     private final Consumer<Handle> onClose;
     /** The fault that has stopped the node of this appender; null while the node runs. */
     private final Supplier<Throwable> fault;
@@ -82,8 +83,6 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
     private boolean areCommandsWaiting;
     private boolean isLookup;
     private boolean isSilenceChecked;
-    /** When {@link #prepareClose} asked to close the session; 0 if it has not. */
-    private long preparedNs;
     /** Whether {@link #close} waits for commands. The owners of other connections track their commands themselves. */
     private volatile boolean isFlushed;
     /** Null until closing has begun. */
@@ -103,6 +102,7 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
         this.onClose = onClose;
         core = new ClientCore(
             connection.links(), times, nearest, MAX_REQUESTS, MAX_BYTES, maxCommandLength, connection.seed());
+        closer = new SessionCloser(connection, core, times);
         connection.receiveWith(core, null);
     }
 
@@ -180,7 +180,7 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
     {
         TransportStoppedException.throwIfFaulted(fault.get());
         // After prepareClose, further work would replace the closed session with a new one.
-        return preparedNs != 0 || deferred.isOutOfSpace() ? 0 : step();
+        return closer.isPrepared() || deferred.isOutOfSpace() ? 0 : step();
     }
 
     /** Reads state that the background poller may be changing. */
@@ -374,12 +374,6 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
         return workCount;
     }
 
-    private int receiveReplies()
-    {
-        core.onTime(System.nanoTime());
-        return connection.pollReplies();
-    }
-
     private void watchWait(final long nowNs)
     {
         if (core.waitsForStuckMachine())
@@ -514,8 +508,7 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
         {
             if (!isFlushed || core.inFlight() == 0)
             {
-                preparedNs = System.nanoTime();
-                core.closeSession();
+                closer.prepare();
                 connection.workWhileClosing();
             }
         }
@@ -541,13 +534,7 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
         }
         try
         {
-            if (preparedNs == 0)
-            {
-                preparedNs = System.nanoTime();
-                core.closeSession();
-            }
-            receiveReplies();
-            return !core.isConnected() || System.nanoTime() - preparedNs >= 2 * times.retryIntervalNs();
+            return closer.tryEnd();
         }
         finally
         {
@@ -559,7 +546,7 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
     protected void releaseResources()
     {
         Closing.closeAll(this::flush,
-            () -> connection.disconnect(core.members(), this::closeSession), connection, () -> onClose.accept(this));
+            () -> connection.disconnect(core.members(), closer::close), connection, () -> onClose.accept(this));
     }
 
     /** Waits for the unacknowledged commands. Throws if any are left, or have failed since the last poll. */
@@ -590,35 +577,6 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
         {
             final String cause = failure == null ? waitCause().text() : failure.getMessage();
             CloseWait.report(core.inFlight(), cause, deferred.failureCount(), failure);
-        }
-    }
-
-    /**
-     * Closes the session if the leader responds soon. Otherwise the session counts toward {@code limits.maxSessions}
-     * until it expires.
-     */
-    private void closeSession()
-    {
-        // Count the timeout from prepareClose, so that appenders that are closed together wait concurrently. If each
-        // waited in turn for an unresponsive leader, closing thousands of them would take an hour.
-        final long deadlineNs = preparedNs == 0 ?
-            System.nanoTime() + times.retryIntervalNs() : preparedNs + 2 * times.retryIntervalNs();
-        long askedNs = Long.MIN_VALUE / 2;
-        // The session may be closed already.
-        receiveReplies();
-        while (core.isConnected() && System.nanoTime() - deadlineNs < 0)
-        {
-            if (System.nanoTime() - askedNs >= times.connectIntervalNs())
-            {
-                askedNs = System.nanoTime();
-                core.closeSession();
-            }
-            final int workCount = connection.workWhileClosing() + receiveReplies();
-            // Do no further work when the session is closed: that would open another one.
-            if (core.isConnected() && workCount + core.work() == 0)
-            {
-                Thread.onSpinWait();
-            }
         }
     }
 }

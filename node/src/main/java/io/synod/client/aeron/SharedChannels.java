@@ -37,6 +37,14 @@ import io.synod.transport.client.RequestEncoder;
  */
 public final class SharedChannels
 {
+    enum Phase
+    {
+        OPEN,
+
+        /** The work for a closing connection does not open the channels again. */
+        CLOSING
+    }
+
     private static final long LINGER_STEP_NS = 10_000_000L;
 
     private final TransportConfig config;
@@ -202,15 +210,15 @@ public final class SharedChannels
      * this client, or if the membership or this machine's address has changed.
      *
      * @param connection the calling connection, whose commands are also received.
-     * @param isClosing  whether that connection is closing, in which case the channels are not opened again.
+     * @param phase      that connection's phase.
      * @throws AgentTerminationException if an external media driver is not running.
      */
-    int work(final ClientConnection connection, final boolean isClosing)
+    int work(final ClientConnection connection, final Phase phase)
     {
         if (VirtualThreads.isVirtual(Thread.currentThread()))
         {
             // The work can block, and a virtual thread would then hold the transport until it has a carrier again.
-            return !working.isBusy() && VirtualThreads.poll(() -> work(connection, isClosing) > 0) ? 1 : 0;
+            return !working.isBusy() && VirtualThreads.poll(() -> work(connection, phase) > 0) ? 1 : 0;
         }
         if (!working.tryLock())
         {
@@ -219,7 +227,7 @@ public final class SharedChannels
         final boolean wasInterrupted = Thread.interrupted();
         try
         {
-            if (isClosing)
+            if (phase == Phase.CLOSING)
             {
                 return channels.isOpen() ? step(connection) : 0;
             }

@@ -19,7 +19,6 @@ import io.synod.Acknowledged;
 import io.synod.AnswerHandler;
 import io.synod.Appender;
 import io.synod.ConflictException;
-import io.synod.OrderedLog;
 import io.synod.SynodException;
 import io.synod.UnknownOutcomeException;
 import io.synod.client.ClientCore;
@@ -28,7 +27,6 @@ import io.synod.client.aeron.LogRoute;
 import io.synod.client.aeron.RemoteClient;
 import io.synod.client.aeron.WaitCause;
 import io.synod.failure.Reason;
-import io.synod.protocol.CommandList;
 import io.synod.protocol.Rejection;
 import io.synod.spi.CommandTracker;
 import io.synod.support.QueueMemory;
@@ -353,7 +351,7 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         if (hasGap)
         {
             hasGap = false;
-            refuseUnsent(afterGap());
+            refuseUnsent(RequestFailures.afterGap());
         }
     }
 
@@ -392,62 +390,12 @@ public final class RequestQueue implements AckHandler, AnswerHandler
             context.wakeUps.onSettled(next.future.hasCallbacks());
             return true;
         }
-        final RuntimeException rejection = rejection(next, requestId, client.core().inFlight());
+        final RuntimeException rejection = RequestFailures.of(next, requestId, client.core(), client.core().inFlight());
         if (rejection != null)
         {
             fail(next, rejection);
         }
         return rejection != null;
-    }
-
-    /** The exception for a code that rejects a request permanently; null for other codes. */
-    private RuntimeException rejection(final Request<?> request, final long code, final int inFlight)
-    {
-        if (code == Appender.TOO_LONG)
-        {
-            return tooLong(request);
-        }
-        if (code == Appender.AFTER_GAP)
-        {
-            return afterGap();
-        }
-        if (code == Appender.REPLACED)
-        {
-            return SynodException.of(code);
-        }
-        if (code == ProducerCore.FAILED || code == ProducerCore.OUT_OF_ORDER || code == ProducerCore.NO_HISTORY)
-        {
-            return client.core().producer().explain(code, request.number, request.count, inFlight);
-        }
-        return null;
-    }
-
-    private RuntimeException tooLong(final Request<?> request)
-    {
-        if (request.isTagged)
-        {
-            final int overhead = request.count == 1 ? 0 : OrderedLog.ATOMIC_COMMAND_OVERHEAD;
-            return new TooLongException("an append that counts as " +
-                (request.bytes.length + request.count * (overhead - CommandList.HEAD_LENGTH)) + " bytes, with " +
-                "its subjects and headers, is too long for maxCommandLength=" + client.maxCommandLength() + ": " +
-                Appender.describe(Appender.TOO_LONG));
-        }
-        if (request.count > 1 && request.bytes.length + request.count *
-            (long)(OrderedLog.ATOMIC_COMMAND_OVERHEAD - CommandList.HEAD_LENGTH) <= client.maxCommandLength())
-        {
-            return new TooLongException("the state machine's rejections of an atomic append of " + request.count +
-                " commands do not fit into one entry: split it to see why they are rejected");
-        }
-        if (request.count > 1)
-        {
-            return new TooLongException("an atomic append of " + request.count + " commands has " +
-                (request.bytes.length - request.count * CommandList.HEAD_LENGTH) + " bytes. With " +
-                OrderedLog.ATOMIC_COMMAND_OVERHEAD + " more for each command, that exceeds maxCommandLength=" +
-                client.maxCommandLength() + ": split it, or raise limits.maxCommandLength");
-        }
-        return new TooLongException("a command of " + request.bytes.length +
-            " bytes is longer than maxCommandLength=" + client.maxCommandLength() + ": " +
-            Appender.describe(Appender.TOO_LONG));
     }
 
     private void refuseUnsent(final RuntimeException reason)
@@ -563,11 +511,6 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         hasGap = true;
     }
 
-    private static RuntimeException afterGap()
-    {
-        return new UnknownOutcomeException(Reason.AFTER_GAP, Appender.describe(Appender.AFTER_GAP));
-    }
-
     @Override
     public void onReplaced(final long requestId, final long sequence, final long reason)
     {
@@ -587,7 +530,7 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         {
             return;
         }
-        final RuntimeException rejection = rejection(request, reason, 0);
+        final RuntimeException rejection = RequestFailures.of(request, reason, client.core(), 0);
         // A producer's commands that were in flight when it failed may be in the log.
         failSent(requestId, reason == ProducerCore.FAILED && rejection instanceof SynodException failure ?
             SynodException.unsafeToRetry(failure.reason(), failure.getMessage(), null) :

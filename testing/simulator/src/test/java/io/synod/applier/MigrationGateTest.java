@@ -208,7 +208,7 @@ public final class MigrationGateTest
         service.failure = "its keys are equal";
         work(5000);
         assertEquals(1, part.active());
-        assertFalse(rollout.checkHoldsCommand());
+        assertFalse(rollout.tryHoldCommand());
         assertEquals("version 2 of the state machine: its keys are equal", mailbox.health().migrationFailure());
         assertEquals(List.of(1, 1), List.of(service.trials, logged.size()));
 
@@ -216,7 +216,7 @@ public final class MigrationGateTest
         work(2000);
         assertEquals(2, part.active());
         assertNull(mailbox.health().migrationFailure());
-        assertFalse(rollout.checkHoldsCommand());
+        assertFalse(rollout.tryHoldCommand());
     }
 
     @Test
@@ -226,18 +226,18 @@ public final class MigrationGateTest
         peersVersion = 1;
         work(900);
         assertEquals(1, service.trials);
-        assertFalse(rollout.checkHoldsCommand());
+        assertFalse(rollout.tryHoldCommand());
 
         changeState("its keys are equal");
         peersVersion = 2;
         isApplierRunning = false;
         work(4000);
-        assertTrue(rollout.checkHoldsCommand());
+        assertTrue(rollout.tryHoldCommand());
 
         isApplierRunning = true;
         work(100);
         assertEquals(1, part.active());
-        assertFalse(rollout.checkHoldsCommand());
+        assertFalse(rollout.tryHoldCommand());
     }
 
     @Test
@@ -246,11 +246,11 @@ public final class MigrationGateTest
         start(cluster.leader());
         isApplierRunning = false;
         work(100);
-        assertTrue(rollout.checkHoldsCommand());
+        assertTrue(rollout.tryHoldCommand());
 
         peersVersion = 1;
         work(3100);
-        assertFalse(rollout.checkHoldsCommand());
+        assertFalse(rollout.tryHoldCommand());
     }
 
     @Test
