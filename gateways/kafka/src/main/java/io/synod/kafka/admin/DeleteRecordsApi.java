@@ -17,9 +17,9 @@ import io.synod.NamedLogs;
 import io.synod.failure.Reason;
 import io.synod.kafka.cluster.TopicCache;
 import io.synod.kafka.protocol.Apis;
-import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.kafka.protocol.Request;
+import io.synod.support.Futures;
 import io.synod.topics.Topics;
 import io.synod.topics.format.TopicLogs;
 

@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.protocol.Errors;
 
 import io.synod.NamedLogs;
-import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.KafkaErrors;
+import io.synod.support.Futures;
 
 /**
  * The result for one topic or resource of a request. Each succeeds or fails independently.

@@ -27,9 +27,9 @@ import io.synod.LogInfo;
 import io.synod.NamedLogs;
 import io.synod.kafka.protocol.Access;
 import io.synod.kafka.protocol.Apis;
-import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.kafka.protocol.Request;
+import io.synod.support.Futures;
 
 /** Serves Metadata and DescribeCluster. Each gateway claims to be the controller, as all serve admin requests. */
 public final class MetadataApi

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 
-import io.synod.kafka.protocol.Futures;
+import io.synod.support.Futures;
 
 /** Runs a task on demand, one run at a time. Callers that arrive during a run share the next one. Thread-safe. */
 public final class SharedRuns

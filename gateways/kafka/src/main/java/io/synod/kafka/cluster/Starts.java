@@ -13,9 +13,9 @@ import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.NamedLogs;
 import io.synod.Start;
-import io.synod.kafka.protocol.Futures;
 import io.synod.spi.PartitionMarks;
 import io.synod.support.Daemon;
+import io.synod.support.Futures;
 import io.synod.topics.format.LargeRecord;
 
 /**

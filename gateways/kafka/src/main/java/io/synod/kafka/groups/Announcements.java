@@ -15,13 +15,13 @@ import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 
 import io.synod.Consistency;
-import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.term.Flusher;
 import io.synod.kafka.term.Term;
 import io.synod.store.HeldLease;
 import io.synod.store.KeyRange;
 import io.synod.store.Op;
 import io.synod.store.Store;
+import io.synod.support.Futures;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.KafkaMembers;
 

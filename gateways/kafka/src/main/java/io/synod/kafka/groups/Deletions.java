@@ -18,12 +18,12 @@ import org.apache.kafka.common.message.OffsetDeleteResponseData.OffsetDeleteResp
 import org.apache.kafka.common.message.OffsetDeleteResponseData.OffsetDeleteResponseTopic;
 import org.apache.kafka.common.protocol.Errors;
 
-import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.kafka.protocol.Request;
 import io.synod.kafka.term.Term;
 import io.synod.kafka.transactions.PendingOffsets;
 import io.synod.store.Op;
+import io.synod.support.Futures;
 
 /** Serves DeleteGroups and OffsetDelete, and removes dropped topics from the groups that used them. */
 record Deletions(GroupTable table, TopicStores stores, Term term, PendingOffsets pending)

@@ -22,13 +22,13 @@ import org.apache.kafka.common.message.TxnOffsetCommitResponseData.TxnOffsetComm
 import org.apache.kafka.common.protocol.Errors;
 
 import io.synod.kafka.protocol.Disconnect;
-import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.kafka.protocol.Request;
 import io.synod.kafka.term.Term;
 import io.synod.kafka.transactions.Sender;
 import io.synod.kafka.transactions.TransactionCoordinator;
 import io.synod.support.Causes;
+import io.synod.support.Futures;
 import io.synod.topics.format.LeaderEpochs;
 import io.synod.topics.transactional.StoredTransaction.Offset;
 

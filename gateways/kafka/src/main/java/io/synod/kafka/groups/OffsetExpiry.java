@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 import io.synod.LogPosition;
-import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.term.Term;
+import io.synod.support.Futures;
 import io.synod.topics.format.GroupKeys;
 
 /**

@@ -26,11 +26,11 @@ import org.apache.kafka.common.requests.ListOffsetsRequest;
 
 import io.synod.LogInfo;
 import io.synod.LogPosition;
-import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.kafka.protocol.Request;
 import io.synod.kafka.term.Term;
 import io.synod.kafka.transactions.PendingOffsets;
+import io.synod.support.Futures;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.GroupOffset;
 import io.synod.topics.format.KafkaNote;

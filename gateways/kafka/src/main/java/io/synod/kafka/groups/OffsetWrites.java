@@ -11,9 +11,9 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 
 import io.synod.LogPosition;
-import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.term.Term;
 import io.synod.store.Op;
+import io.synod.support.Futures;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.GroupOffset;
 import io.synod.topics.format.KafkaNote;

@@ -12,7 +12,6 @@ import java.util.function.Function;
 import org.apache.kafka.common.protocol.Errors;
 
 import io.synod.failure.Reason;
-import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.kafka.term.Term;
 import io.synod.store.Condition;
@@ -20,6 +19,7 @@ import io.synod.store.KeyRange;
 import io.synod.store.Op;
 import io.synod.store.Store;
 import io.synod.store.Txn;
+import io.synod.support.Futures;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.StoredGroups;
 

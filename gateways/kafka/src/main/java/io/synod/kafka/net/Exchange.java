@@ -25,12 +25,12 @@ import org.apache.kafka.common.requests.RequestHeader;
 
 import io.synod.kafka.protocol.Apis;
 import io.synod.kafka.protocol.Disconnect;
-import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.kafka.protocol.Request;
 import io.synod.kafka.protocol.Session;
 import io.synod.kafka.protocol.Traffic;
 import io.synod.support.Causes;
+import io.synod.support.Futures;
 
 /** One request of a connection, from parsing to its serialized response. */
 final class Exchange

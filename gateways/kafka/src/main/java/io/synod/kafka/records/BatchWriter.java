@@ -19,10 +19,10 @@ import io.synod.LogProducer;
 import io.synod.OrderedLog;
 import io.synod.ProducerOptions;
 import io.synod.failure.Reason;
-import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.kafka.transactions.Fences;
 import io.synod.kafka.transactions.Permit;
+import io.synod.support.Futures;
 
 /**
  * Appends batches to one partition through one {@link LogProducer}, in the order of the calls. A writer serves either

@@ -16,8 +16,8 @@ import org.apache.kafka.common.protocol.Errors;
 import io.synod.kafka.cluster.TopicCache;
 import io.synod.kafka.cluster.TopicNames;
 import io.synod.kafka.protocol.Apis;
-import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.Request;
+import io.synod.support.Futures;
 import io.synod.topics.format.LeaderEpochs;
 
 /** Serves OffsetForLeaderEpoch, with which a consumer finds out from which offset its records have been replaced. */

@@ -26,11 +26,11 @@ import io.synod.kafka.cluster.Partition;
 import io.synod.kafka.cluster.TopicCache;
 import io.synod.kafka.cluster.TopicNames;
 import io.synod.kafka.protocol.Apis;
-import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.MemoryBudget;
 import io.synod.kafka.protocol.Request;
 import io.synod.support.BackgroundLog;
 import io.synod.support.Daemon;
+import io.synod.support.Futures;
 
 /**
  * Serves Fetch on one thread, which sleeps until a subscription of a waiting request has records. It does not support

@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 
 import io.synod.OrderedLog;
 import io.synod.failure.Reason;
-import io.synod.kafka.protocol.Futures;
 import io.synod.support.Causes;
+import io.synod.support.Futures;
 import io.synod.topics.format.LargeRecord;
 
 /**

@@ -28,7 +28,6 @@ import io.synod.kafka.cluster.Partition;
 import io.synod.kafka.cluster.TopicCache;
 import io.synod.kafka.cluster.TopicNames;
 import io.synod.kafka.protocol.Apis;
-import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.kafka.protocol.MemoryBudget;
 import io.synod.kafka.protocol.Request;
@@ -38,6 +37,7 @@ import io.synod.kafka.transactions.Permit;
 import io.synod.kafka.transactions.Sender;
 import io.synod.messaging.AtomicAppender;
 import io.synod.role.Limits;
+import io.synod.support.Futures;
 import io.synod.topics.compaction.Compaction;
 import io.synod.topics.format.TransactionTag;
 

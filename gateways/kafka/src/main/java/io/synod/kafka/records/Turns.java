@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 
-import io.synod.kafka.protocol.Futures;
+import io.synod.support.Futures;
 
 /**
  * Decides when the batches of one partition may start, in the order of their arrival. Each writer has its own session,

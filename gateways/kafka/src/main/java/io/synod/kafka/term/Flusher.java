@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 
-import io.synod.kafka.protocol.Futures;
+import io.synod.support.Futures;
 
 /**
  * Runs an asynchronous action, such as storing the latest state, one run at a time. All calls to {@link #flush} during

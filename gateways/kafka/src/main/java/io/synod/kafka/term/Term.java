@@ -16,7 +16,6 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
 
 import io.synod.Consistency;
-import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.store.Condition;
 import io.synod.store.KeyRange;
@@ -24,6 +23,7 @@ import io.synod.store.KeyValue;
 import io.synod.store.Op;
 import io.synod.store.Store;
 import io.synod.store.Txn;
+import io.synod.support.Futures;
 
 /**
  * The period during which one gateway coordinates groups and transactions. A term begins with a write to a fence key in

@@ -13,11 +13,11 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
 
 import io.synod.OrderedLog;
-import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.kafka.term.Term;
 import io.synod.kafka.transactions.Fences.Marker;
 import io.synod.kafka.transactions.TransactionTable.Entry;
+import io.synod.support.Futures;
 import io.synod.topics.format.TransactionTag;
 import io.synod.topics.transactional.StoredTransaction;
 import io.synod.topics.transactional.StoredTransaction.Part;

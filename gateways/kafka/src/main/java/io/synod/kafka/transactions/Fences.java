@@ -9,9 +9,9 @@ import io.synod.LogProducer;
 import io.synod.OrderedLog;
 import io.synod.ProducerOptions;
 import io.synod.failure.Reason;
-import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.kafka.term.Term;
+import io.synod.support.Futures;
 import io.synod.topics.format.TransactionTag;
 
 /**

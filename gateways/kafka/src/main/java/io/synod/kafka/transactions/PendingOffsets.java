@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 
 import org.apache.kafka.common.protocol.Errors;
 
-import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.transactions.TransactionTable.Entry;
+import io.synod.support.Futures;
 import io.synod.topics.transactional.StoredTransaction;
 import io.synod.topics.transactional.StoredTransaction.Offset;
 import io.synod.topics.transactional.StoredTransaction.State;

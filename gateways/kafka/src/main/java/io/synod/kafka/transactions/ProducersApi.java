@@ -16,9 +16,9 @@ import io.synod.kafka.cluster.Partition;
 import io.synod.kafka.cluster.TopicCache;
 import io.synod.kafka.cluster.TopicNames;
 import io.synod.kafka.protocol.Apis;
-import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.kafka.protocol.Request;
+import io.synod.support.Futures;
 import io.synod.topics.transactional.StoredTransaction;
 
 /** Serves DescribeProducers. It lists only producers with an open transaction, which is what Flink looks for. */

@@ -49,7 +49,7 @@ import io.synod.Start;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.kafka.KafkaCluster;
-import io.synod.kafka.protocol.Futures;
+import io.synod.support.Futures;
 import io.synod.topics.ConsumerOptions;
 import io.synod.topics.GroupStatus;
 import io.synod.topics.PartitionStatus;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.kafka.protocol;
+package io.synod.support;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
