@@ -49,7 +49,7 @@ Init ==
          group |-> 0]]   \* the size of the append in flight, which follows acked
 
 ----------------------------------------------------------------------------
-(* The leader: Leader.openProducer, Leader.offerAll and SessionWatch. *)
+(* The leader: Leader.openProducer, ListOffers.offer and SessionWatch. *)
 
 IsGranted(c, n) ==
     LET isOwn == Holder(n) # 0 /\ log[Holder(n)].claim.instance = c.instance /\ Epoch(n) = c.epoch
