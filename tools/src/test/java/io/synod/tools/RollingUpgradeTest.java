@@ -30,6 +30,7 @@ import io.synod.node.SynodClient;
 import io.synod.testkit.Steady;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
@@ -80,6 +81,7 @@ final class RollingUpgradeTest
         IntStream.range(0, MEMBERS).forEach(id -> members[id] = processes.startWith(released, "old" + id, node(id)));
         Processes.awaitResult(run -> run.exitCode() == 0, with("doctor"));
         runOld("log", "create", SHORT, "--retention-max-bytes", "16m");
+        aNewClientUsesThePreviousForms();
         clients.add(processes.startWith(released, "oldClient", with("append", "--timeout", "2m")));
         clients.add(processes.start("newClient", null, with("append", "--timeout", "2m")));
         processes.startWith(released, "oldReader", with("tail", "--follow", "--name", "audit"));
@@ -106,6 +108,18 @@ final class RollingUpgradeTest
             .allMatch(client -> processes.log("oldReader").contains(client + " " + (lines - 1) + "\n")));
         assertHasAllLines(processes.log("oldReader"));
         anOldClientUsesWhatNeedsUpgradedMembers();
+    }
+
+    /** The previous client schema has no fields for the kinds of a backup, or for a start beyond the end of the log. */
+    private void aNewClientUsesThePreviousForms()
+    {
+        run("backup", directory.resolve("early").toString());
+        try (SynodClient client = SynodClient.builder(addresses).connect())
+        {
+            client.subscribe("later", Start.sequence(987), (sequence, timeNs, session, buffer, offset, length) -> {})
+                .close();
+        }
+        assertTrue(run("subscriptions").matches("(?s).*later +987 .*"), () -> run("subscriptions"));
     }
 
     /** The clients append while the member stops and starts. */
@@ -181,6 +195,10 @@ final class RollingUpgradeTest
         runOld("topic", "create", "visits", "--partitions", "1", "--batches=true");
         runOld("append", "--file", file, "--subject", "stock.17", "--unless-subject-after", "0");
         assertTrue(runOld("tail", "--subject", "stock.*").contains("[subject stock.17] pears"));
+        final Process conflict = processes.startWith(released, "conflict",
+            with("append", "--file", file, "--subject", "stock.17", "--unless-subject-after", "0"));
+        assertNotEquals(0, processes.awaitExit(conflict, "conflict"));
+        assertTrue(processes.log("conflict").matches("(?is).*(conflict|condition).*"), () -> processes.log("conflict"));
         runOld("backup", directory.resolve("backup").toString());
     }
 
