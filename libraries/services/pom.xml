@@ -33,6 +33,26 @@
             <artifactId>jackson-databind</artifactId>
         </dependency>
         <dependency>
+            <!-- The jar has a relocated copy, so users do not inherit it. -->
+            <groupId>org.ow2.asm</groupId>
+            <artifactId>asm</artifactId>
+            <version>${asm.version}</version>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
+            <!-- Likewise. KotlinClass uses only those of its classes that are written in Java. -->
+            <groupId>org.jetbrains.kotlin</groupId>
+            <artifactId>kotlin-metadata-jvm</artifactId>
+            <version>${kotlin.version}</version>
+            <optional>true</optional>
+            <exclusions>
+                <exclusion>
+                    <groupId>org.jetbrains.kotlin</groupId>
+                    <artifactId>kotlin-stdlib</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
             <groupId>io.synod</groupId>
             <artifactId>synod-state-machines</artifactId>
             <scope>test</scope>
@@ -125,6 +145,15 @@
                 <artifactId>maven-compiler-plugin</artifactId>
                 <executions>
                     <execution>
+                        <!-- For the libraries that move into the jar. -->
+                        <id>default-compile</id>
+                        <configuration>
+                            <compilerArgs combine.children="append">
+                                <arg>--add-reads=${synod.moduleName}=ALL-UNNAMED</arg>
+                            </compilerArgs>
+                        </configuration>
+                    </execution>
+                    <execution>
                         <id>default-testCompile</id>
                         <configuration>
                             <!-- Only the sources that a test compiles itself use Lombok. -->
@@ -133,6 +162,71 @@
                                 <!-- Eclipse Collections lacks the classes of its own annotations. -->
                                 <arg>-Xlint:-classfile</arg>
                             </compilerArgs>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <artifactId>maven-jar-plugin</artifactId>
+                <configuration>
+                    <!-- Otherwise a second build would shade the shaded jar. -->
+                    <forceCreation>true</forceCreation>
+                </configuration>
+            </plugin>
+            <plugin>
+                <!-- An application brings any version of these libraries. -->
+                <artifactId>maven-shade-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <phase>package</phase>
+                        <goals>
+                            <goal>shade</goal>
+                        </goals>
+                        <configuration>
+                            <minimizeJar>true</minimizeJar>
+                            <artifactSet>
+                                <includes>
+                                    <include>org.ow2.asm:asm</include>
+                                    <include>org.jetbrains.kotlin:kotlin-metadata-jvm</include>
+                                </includes>
+                            </artifactSet>
+                            <filters combine.children="append">
+                                <filter>
+                                    <artifact>org.ow2.asm:asm</artifact>
+                                    <excludes>
+                                        <exclude>META-INF/**</exclude>
+                                    </excludes>
+                                </filter>
+                                <filter>
+                                    <artifact>org.jetbrains.kotlin:kotlin-metadata-jvm</artifact>
+                                    <excludes>
+                                        <exclude>META-INF/**</exclude>
+                                    </excludes>
+                                </filter>
+                            </filters>
+                            <transformers>
+                                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
+                                    <manifestEntries>
+                                        <Automatic-Module-Name>${synod.moduleName}</Automatic-Module-Name>
+                                    </manifestEntries>
+                                </transformer>
+                                <!-- Shading drops every module descriptor. -->
+                                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                                    <resource>module-info.class</resource>
+                                    <file>${project.build.outputDirectory}/module-info.class</file>
+                                </transformer>
+                            </transformers>
+                            <relocations>
+                                <relocation>
+                                    <pattern>org.objectweb.asm</pattern>
+                                    <shadedPattern>io.synod.services.shaded.asm</shadedPattern>
+                                </relocation>
+                                <relocation>
+                                    <!-- Not all of kotlin, because the code names the application's classes there. -->
+                                    <pattern>kotlin.metadata</pattern>
+                                    <shadedPattern>io.synod.services.shaded.kotlinmetadata</shadedPattern>
+                                </relocation>
+                            </relocations>
                         </configuration>
                     </execution>
                 </executions>

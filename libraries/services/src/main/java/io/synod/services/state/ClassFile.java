@@ -1,18 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.services.state;
 
-import java.io.ByteArrayInputStream;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
-/** The file of a class, with its constant pool (JVMS 4.4). */
-final class ClassFile
+import org.agrona.collections.IntArrayList;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+
+/** The file of a class, as ASM reads it. Offsets are into the file. */
+final class ClassFile extends ClassReader
 {
+    /** The tags of constants (JVMS 4.4). */
     private static final int TEXT = 1;
     private static final int INTEGER = 3;
     private static final int FLOAT = 4;
@@ -26,49 +32,17 @@ final class ClassFile
     private static final int DYNAMIC = 17;
     private static final int INVOKE_DYNAMIC = 18;
 
-    /** The length of each kind of constant, by its tag; 0 if it has none that is fixed. */
-    private static final int[] LENGTHS = {0, 0, 0, 4, 4, 8, 8, 2, 2, 4, 4, 4, 4, 0, 0, 3, 2, 4, 4, 2, 2};
-
     /** A field or a method that the class uses. {@code field} is null for a method. */
     record Member(String owner, String field)
     {
     }
 
-    private record Constant(int tag, String text, ByteBuffer body)
+    private final char[] chars = new char[getMaxStringLength()];
+    private final Deque<IntArrayList> instructions = new ArrayDeque<>();
+
+    private ClassFile(final byte[] bytes)
     {
-        int first()
-        {
-            return body.getChar(0);
-        }
-
-        int second()
-        {
-            return body.getChar(2);
-        }
-    }
-
-    /** All that follows the constant pool. */
-    final ByteBuffer rest;
-
-    private final Constant[] pool;
-
-    private ClassFile(final DataInputStream in) throws IOException
-    {
-        // The magic number and the version.
-        in.skipNBytes(Long.BYTES);
-        pool = new Constant[in.readUnsignedShort()];
-        for (int i = 1; i < pool.length; i += pool[i].tag == LONG || pool[i].tag == DOUBLE ? 2 : 1)
-        {
-            final int tag = in.readUnsignedByte();
-            if (tag != TEXT && (tag >= LENGTHS.length || LENGTHS[tag] == 0))
-            {
-                throw new IOException("a constant has the unknown tag " + tag);
-            }
-            final ByteBuffer body = ByteBuffer.allocate(Long.BYTES);
-            in.readFully(body.array(), 0, LENGTHS[tag]);
-            pool[i] = new Constant(tag, tag == TEXT ? in.readUTF() : null, body);
-        }
-        rest = ByteBuffer.wrap(in.readAllBytes());
+        super(bytes);
     }
 
     /** Throws if the class has no file, as a generated one does not. */
@@ -80,32 +54,78 @@ final class ClassFile
             {
                 throw new IOException(type + " has no class file");
             }
-            return new ClassFile(new DataInputStream(new ByteArrayInputStream(file.readAllBytes())));
+            // ASM rejects a version that is newer than itself, although it skips the attributes that it does not know.
+            return new ClassFile(ByteBuffer.wrap(file.readAllBytes()).putInt(Integer.BYTES, Opcodes.V17).array());
+        }
+        catch (final IllegalArgumentException | IndexOutOfBoundsException ex)
+        {
+            throw new IOException("the class file of " + type + " cannot be read", ex);
         }
     }
 
+    /** In the order of the constant pool. */
     List<Member> members()
     {
-        return Stream.of(pool).filter(Objects::nonNull)
-            .filter(each -> each.tag == FIELD || each.tag == METHOD || each.tag == INTERFACE_METHOD)
-            .map(each -> new Member(describe(each.first()).replace('/', '.'),
-                each.tag == FIELD ? describe(pool[each.second()].first()) : null))
+        return IntStream.range(1, getItemCount()).map(this::getItem)
+            .filter(item -> item > 0 && tagOf(item) >= FIELD && tagOf(item) <= INTERFACE_METHOD)
+            .mapToObj(item -> new Member(describeAt(item).replace('/', '.'),
+                tagOf(item) == FIELD ? describeAt(getItem(readUnsignedShort(item + 2))) : null))
             .toList();
     }
 
-    /** Returns a text for a constant that does not depend on its index; empty for the index 0. */
+    private int tagOf(final int item)
+    {
+        return readByte(item - 1);
+    }
+
+    /** For each method with code, in the order of the file, where its instructions start within that code. */
+    Deque<IntArrayList> instructions()
+    {
+        instructions.clear();
+        accept(new ClassVisitor(Opcodes.ASM9)
+        {
+            @Override
+            public MethodVisitor visitMethod(
+                final int access, final String name, final String type, final String signature, final String[] thrown)
+            {
+                return new MethodVisitor(Opcodes.ASM9)
+                {
+                    @Override
+                    public void visitCode()
+                    {
+                        instructions.add(new IntArrayList());
+                    }
+                };
+            }
+        }, SKIP_DEBUG | SKIP_FRAMES);
+        return instructions;
+    }
+
+    @Override
+    protected void readBytecodeInstructionOffset(final int bytecodeOffset)
+    {
+        instructions.getLast().addInt(bytecodeOffset);
+    }
+
+    /** As {@link #describe}, for the index of two bytes at an offset; empty for the index 0. */
+    String describeAt(final int offset)
+    {
+        final int index = readUnsignedShort(offset);
+        return index == 0 ? "" : tagOf(getItem(index)) == TEXT ? readUTF8(offset, chars) : describe(index);
+    }
+
+    /** Returns a text for a constant that does not depend on its index. */
     String describe(final int index)
     {
-        final Constant constant = pool[index];
-        return constant == null ? "" : switch (constant.tag)
+        final int item = getItem(index);
+        return switch (tagOf(item))
         {
-            case TEXT -> constant.text;
-            case INTEGER, FLOAT, LONG, DOUBLE -> constant.tag + ":" + constant.body.getLong(0);
-            case FIELD, METHOD, INTERFACE_METHOD, NAME_AND_TYPE ->
-                describe(constant.first()) + " " + describe(constant.second());
-            case METHOD_HANDLE -> describe(constant.body.getChar(1));
-            case DYNAMIC, INVOKE_DYNAMIC -> constant.first() + " " + describe(constant.second());
-            default -> describe(constant.first());
+            case INTEGER, FLOAT -> tagOf(item) + ":" + ((long)readInt(item) << Integer.SIZE);
+            case LONG, DOUBLE -> tagOf(item) + ":" + readLong(item);
+            case FIELD, METHOD, INTERFACE_METHOD, NAME_AND_TYPE -> describeAt(item) + " " + describeAt(item + 2);
+            case METHOD_HANDLE -> describeAt(item + 1);
+            case DYNAMIC, INVOKE_DYNAMIC -> readUnsignedShort(item) + " " + describeAt(item + 2);
+            default -> describeAt(item);
         };
     }
 }

@@ -52,7 +52,7 @@ final class ClassReferences
     /** Returns the references of a service's class, and of the application's classes whose code it can run. */
     static List<ClassReferences> ofApplication(final Class<?> root)
     {
-        return reachedFrom(List.of(root), type -> domainOf(type).equals(domainOf(root)));
+        return reachedFrom(List.of(root), type -> Origin.domainOf(type).equals(Origin.domainOf(root)));
     }
 
     /** As {@link #from}, and also follows the subclasses of sealed types. */
@@ -68,12 +68,6 @@ final class ClassReferences
         while (roots.addAll(reached.stream().map(references -> references.type).filter(Class::isSealed)
             .flatMap(type -> Stream.of(type.getPermittedSubclasses())).filter(isOwn).toList()));
         return reached;
-    }
-
-    /** The first two parts of a package's name, such as {@code com.example}. They tell own code from libraries. */
-    static String domainOf(final Class<?> type)
-    {
-        return Origin.domainOf(type);
     }
 
     /** The fields that a class declares, followed by those that it inherits from classes and interfaces. */

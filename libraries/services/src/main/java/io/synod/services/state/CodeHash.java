@@ -2,22 +2,25 @@
 package io.synod.services.state;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Deque;
 import java.util.HexFormat;
 import java.util.zip.CRC32C;
 
+import org.agrona.collections.IntArrayList;
+import org.objectweb.asm.Opcodes;
+
 /**
  * A hash of the instructions of a service's class, and of the application's classes that it uses. It omits line numbers
- * and the names of variables, and does not depend on the order of methods or constants. See JVMS 4.7 and 6.5.
+ * and the names of variables, and does not depend on the order of methods or constants.
+ * <p>
+ * Logs store this hash, so it must not change. It covers the encoding of each instruction and the table of bootstrap
+ * methods, which ASM's visitors hide. So it reads those bytes (JVMS 4.7), and ASM finds the instructions and constants.
  */
 public final class CodeHash
 {
-    private static final int LDC = 18;
-    private static final int IINC = 132;
-    private static final int TABLESWITCH = 170;
-    private static final int LOOKUPSWITCH = 171;
-    private static final int WIDE = 196;
+    private static final int LDC_W = 19;
+    private static final int LDC2_W = 20;
 
     /** This method of {@code ManualState} affects no result, and the stored hashes of release 1.1.0 lack it. */
     private static final String OMITTED_METHOD = "needsTrialRestore";
@@ -42,13 +45,16 @@ public final class CodeHash
     };
 
     private final ClassFile file;
-    private final ByteBuffer in;
+    private final Deque<IntArrayList> instructions;
     private final CRC32C hash = new CRC32C();
+
+    /** The offset of the next unread byte. */
+    private int at;
 
     private CodeHash(final ClassFile file)
     {
         this.file = file;
-        in = file.rest;
+        instructions = file.instructions();
     }
 
     public static String of(final Class<?> implementation)
@@ -56,13 +62,13 @@ public final class CodeHash
         return KNOWN.get(implementation);
     }
 
-    private static long ofClass(final Class<?> type)
+    static long ofClass(final Class<?> type)
     {
         try
         {
             return new CodeHash(ClassFile.of(type)).read();
         }
-        catch (final IOException unreadable)
+        catch (final IOException | IllegalArgumentException unreadable)
         {
             return 0;
         }
@@ -70,17 +76,16 @@ public final class CodeHash
 
     private long read()
     {
-        // The flags, the class, its superclass and its interfaces.
-        skip(3 * Character.BYTES);
-        skip(in.getChar() * Character.BYTES);
+        // After the flags, the class, its superclass and its interfaces.
+        at = file.header + (4 + file.getInterfaces().length) * Character.BYTES;
         long sum = 0;
         for (int table = 0; table < 2; table++)
         {
             // The fields, and then the methods.
-            for (int left = in.getChar(); left > 0; left--)
+            for (int left = readCount(); left > 0; left--)
             {
-                skip(Character.BYTES);
-                final boolean isOmitted = file.describe(in.getChar(in.position())).equals(OMITTED_METHOD);
+                at += Character.BYTES;
+                final boolean isOmitted = file.describeAt(at).equals(OMITTED_METHOD);
                 addConstants(2);
                 final long member = readAttributes();
                 sum += isOmitted ? 0 : member;
@@ -93,11 +98,11 @@ public final class CodeHash
     private long readAttributes()
     {
         boolean hasCode = false;
-        for (int left = in.getChar(); left > 0; left--)
+        for (int left = readCount(); left > 0; left--)
         {
-            final String name = file.describe(in.getChar());
-            final int length = in.getInt();
-            final int limit = in.position() + length;
+            final String name = file.describeAt(at);
+            at += Character.BYTES + Integer.BYTES;
+            final int limit = at + file.readInt(at - Integer.BYTES);
             if (name.equals("Code"))
             {
                 addCode();
@@ -108,7 +113,7 @@ public final class CodeHash
                 addBootstrapMethods();
                 hasCode = true;
             }
-            in.position(limit);
+            at = limit;
         }
         final long value = hasCode ? hash.getValue() : 0;
         hash.reset();
@@ -117,34 +122,34 @@ public final class CodeHash
 
     private void addBootstrapMethods()
     {
-        for (int left = in.getChar(); left > 0; left--)
+        for (int left = readCount(); left > 0; left--)
         {
             addConstants(1);
-            addConstants(in.getChar());
+            addConstants(readCount());
         }
     }
 
     private void addCode()
     {
-        // The sizes of the stack and of the local variables.
-        skip(2 * Character.BYTES);
-        final int length = in.getInt();
-        final int start = in.position();
-        while (in.position() < start + length)
+        // The sizes of the stack and of the local variables precede the length.
+        final int length = file.readInt(at + 2 * Character.BYTES);
+        final int start = at + 2 * Character.BYTES + Integer.BYTES;
+        final IntArrayList offsets = instructions.remove();
+        at = start;
+        for (int next = 1; next <= offsets.size(); next++)
         {
-            final int opcode = Byte.toUnsignedInt(in.get());
-            hash.update(opcode);
-            if (opcode == LDC)
+            final int opcode = file.readByte(at);
+            addBytesUpTo(at + 1);
+            if (opcode == Opcodes.LDC)
             {
-                addConstant(Byte.toUnsignedInt(in.get()));
+                hash.update(file.describe(file.readByte(at++)).getBytes(StandardCharsets.UTF_8));
             }
             addConstants(hasWideConstant(opcode) ? 1 : 0);
-            addBytes(opcode == TABLESWITCH || opcode == LOOKUPSWITCH ? lengthOfSwitch(opcode, start) :
-                opcode == WIDE ? (Byte.toUnsignedInt(in.get(in.position())) == IINC ? 5 : 3) : lengthOfRest(opcode));
+            addBytesUpTo(start + (next < offsets.size() ? offsets.getInt(next) : length));
         }
-        for (int handlers = in.getChar(); handlers > 0; handlers--)
+        for (int handlers = readCount(); handlers > 0; handlers--)
         {
-            addBytes(3 * Character.BYTES);
+            addBytesUpTo(at + 3 * Character.BYTES);
             addConstants(1);
         }
     }
@@ -154,53 +159,32 @@ public final class CodeHash
     {
         return switch (opcode)
         {
-            case 19, 20, 178, 179, 180, 181, 182, 183, 184, 185, 186, 187, 189, 192, 193, 197 -> true;
-            default -> false;
+            case LDC_W, LDC2_W, Opcodes.ANEWARRAY, Opcodes.CHECKCAST, Opcodes.INSTANCEOF, Opcodes.MULTIANEWARRAY ->
+                true;
+            default -> opcode >= Opcodes.GETSTATIC && opcode <= Opcodes.NEW;
         };
     }
 
-    /** The length of an instruction's other operands. */
-    private static int lengthOfRest(final int opcode)
+    private int readCount()
     {
-        final boolean isJump = opcode >= 153 && opcode <= 168;
-        return switch (opcode)
-        {
-            case 16, 21, 22, 23, 24, 25, 54, 55, 56, 57, 58, 169, 188, 197 -> 1;
-            case 17, IINC, 185, 186, 198, 199 -> 2;
-            case 200, 201 -> 4;
-            default -> isJump ? 2 : 0;
-        };
-    }
-
-    private int lengthOfSwitch(final int opcode, final int start)
-    {
-        final int padding = (start - in.position()) & 3;
-        final int counts = in.position() + padding + Integer.BYTES;
-        return padding + Integer.BYTES *
-            (opcode == LOOKUPSWITCH ? 2 + 2 * in.getInt(counts) : 4 + in.getInt(counts + 4) - in.getInt(counts));
+        at += Character.BYTES;
+        return file.readUnsignedShort(at - Character.BYTES);
     }
 
     private void addConstants(final int count)
     {
         for (int i = 0; i < count; i++)
         {
-            addConstant(in.getChar());
+            hash.update(file.describeAt(at).getBytes(StandardCharsets.UTF_8));
+            at += Character.BYTES;
         }
     }
 
-    private void addConstant(final int index)
+    private void addBytesUpTo(final int limit)
     {
-        hash.update(file.describe(index).getBytes(StandardCharsets.UTF_8));
-    }
-
-    private void addBytes(final int length)
-    {
-        hash.update(in.slice(in.position(), length));
-        skip(length);
-    }
-
-    private void skip(final int length)
-    {
-        in.position(in.position() + length);
+        while (at < limit)
+        {
+            hash.update(file.readByte(at++));
+        }
     }
 }

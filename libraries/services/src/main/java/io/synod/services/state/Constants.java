@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import io.synod.services.types.Origin;
+
 /**
  * The static fields that a service's code uses, and the fields of its enums. No snapshot has them, so the state must
  * not take a mutable object from them. The search here has to stay as it is, because the outcome of activations in
@@ -39,8 +41,8 @@ public final class Constants
         own = classes.stream().flatMap(ClassReferences::fieldsOf).distinct()
             .filter(field -> Modifier.isStatic(field.getModifiers()) && isWatched(field) && field.trySetAccessible())
             .toList();
-        final String domain = ClassReferences.domainOf(types.root.getRawClass());
-        foreign = ClassReferences.from(classes, type -> ClassReferences.domainOf(type).equals(domain)).stream()
+        final String domain = Origin.domainOf(types.root.getRawClass());
+        foreign = ClassReferences.from(classes, type -> Origin.domainOf(type).equals(domain)).stream()
             .flatMap(references -> references.statics.stream()).distinct()
             .filter(field -> !own.contains(field) && !field.getType().isPrimitive())
             .filter(field -> isWatched(field) && Modifier.isFinal(field.getModifiers())).toList();

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.synod.SnapshotFiles;
+import io.synod.services.types.Origin;
 
 /**
  * Decides whether a second instance of a class is harmless. It is if the code can reach only its own objects: no file,
@@ -43,7 +44,7 @@ public final class Isolation
     {
         final Predicate<Class<?>> isUnknown = each -> !HARMLESS_CODE.matcher(each.getName()).matches();
         final Predicate<Class<?>> isOwn = each -> each != SnapshotFiles.class &&
-            ClassReferences.domainOf(each).equals(ClassReferences.domainOf(type));
+            Origin.domainOf(each).equals(Origin.domainOf(type));
         return ClassReferences.from(List.of(type), isUnknown.and(isOwn)).stream().flatMap(code -> Stream.of(
                 Stream.of("code that Synod cannot inspect").filter(any -> !code.isComplete),
                 code.classes.stream().filter(isUnknown).filter(each -> !isOwn.test(each) || !isPlain(each))

@@ -45,7 +45,7 @@ public record Origin(List<Class<?>> own, List<String> packages, Basis basis)
             firstNameOf(type).length() > MAX_TOP_LEVEL_LENGTH && firstNameOf(each).equals(firstNameOf(type)));
     }
 
-    /** The first two parts of a package's name, such as {@code com.example}. */
+    /** The first two parts of a package's name, such as {@code com.example}. They tell own code from libraries. */
     public static String domainOf(final Class<?> type)
     {
         return Stream.of(type.getPackageName().split("[.]")).limit(2).collect(Collectors.joining("."));
