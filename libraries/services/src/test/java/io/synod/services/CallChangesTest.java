@@ -72,7 +72,7 @@ class CallChangesTest
         }
     }
 
-    /** Release 1.0.0 refuses the type of the new field. */
+    /** An unshaped version cannot have the type of the new field. */
     interface Tagged
     {
         record Order(long id, ImmutableList<String> tags, Map<Tag, Long> counts)
@@ -155,9 +155,9 @@ class CallChangesTest
     }
 
     @Test
-    void aVersionOfRelease100NeedsAnActivationBeforeSuchAFieldAndKeepsItsTimers() throws IOException
+    void anUnshapedVersionNeedsAnActivationBeforeSuchAFieldAndKeepsItsTimers() throws IOException
     {
-        final Host<?> old = new Host<>(plain(2)).activateInRelease100(plain(1));
+        final Host<?> old = new Host<>(plain(2)).activateUnshaped(plain(1));
         old.command(BOOK);
         final String message = assertThrows(SynodException.class, () -> old.restoredAs(tagged(2))).getMessage();
         assertTrue(message.contains("first activate a new version without that field"), message);
@@ -282,6 +282,6 @@ class CallChangesTest
         final Service<?> noted = Service.of(NotedCodes.class, NotedCodes.State::new);
         assertEquals("ann", Host.active(noted).client(Codes.class).card().holder.name);
         final Service<?> same = Service.of(NotedCodes.class, NotedCodes.State::new);
-        assertEquals("ann", new Host<>(same).activateInRelease100(same).client(Codes.class).card().holder.name);
+        assertEquals("ann", new Host<>(same).activateUnshaped(same).client(Codes.class).card().holder.name);
     }
 }

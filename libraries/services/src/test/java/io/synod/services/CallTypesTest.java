@@ -433,7 +433,7 @@ class CallTypesTest
     {
         final Service<State> service = Service.of(Echo.class, State::new);
         assertSame(
-            Stop.INSTANCE, new Host<>(service).activateInRelease100(service).client(Echo.class).step(Stop.INSTANCE));
+            Stop.INSTANCE, new Host<>(service).activateUnshaped(service).client(Echo.class).step(Stop.INSTANCE));
     }
 
     record Outer(List<Inner> inner)

@@ -61,14 +61,14 @@ final class Host<S> implements ReplicatedStateMachine.Timers
         return activate(code, code.schema());
     }
 
-    /** Activates a version as release 0.3.0 does. */
+    /** Activates a version in format 1. */
     Host<S> activateInFormat1(final Service<?> code)
     {
         return activate(code, Schema.parse(code.schema()).inFormat1().toBytes());
     }
 
-    /** Activates a version as release 1.0.0 does. */
-    Host<S> activateInRelease100(final Service<?> code)
+    /** Activates a version without shapes. */
+    Host<S> activateUnshaped(final Service<?> code)
     {
         return activate(code, code.serviceBuild().previous().detail());
     }

@@ -174,9 +174,9 @@ class LargeStateTest
     }
 
     @Test
-    void aVersionOfRelease100HasTheDefaultLimit() throws IOException
+    void anUnshapedVersionHasTheDefaultLimit() throws IOException
     {
-        final Host<State> older = new Host<>(service(0)).activateInRelease100(service(0));
+        final Host<State> older = new Host<>(service(0)).activateUnshaped(service(0));
         resize(older, 4 * MIB);
         assertNotNull(measure(inHeap(older.restoredAs(service(0)), 10 * MIB)));
     }

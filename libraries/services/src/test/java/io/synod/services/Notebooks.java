@@ -9,7 +9,7 @@ import com.google.common.util.concurrent.AtomicDouble;
 import it.unimi.dsi.fastutil.longs.LongArrayFIFOQueue;
 import org.eclipse.collections.impl.list.mutable.primitive.LongArrayList;
 
-/** Services that release 1.0.0 accepts, although its snapshots lose their data. */
+/** Services that an unshaped version can have, although its snapshots lose their data. */
 final class Notebooks
 {
     private Notebooks()

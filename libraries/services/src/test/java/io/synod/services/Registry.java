@@ -19,7 +19,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 
-/** A service whose classes have annotations for the application's own JSON, which release 1.0.0 obeys in calls. */
+/** A service whose classes have annotations for the application's own JSON, which unshaped versions obey. */
 @Emits(Registry.Customer.class)
 interface Registry
 {

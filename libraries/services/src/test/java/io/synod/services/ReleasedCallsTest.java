@@ -32,7 +32,7 @@ class ReleasedCallsTest
 {
     private static final Path FILE = Path.of("src/test/resources/released/calls-1.0.0.txt");
 
-    private final Host<Registry.State> host = new Host<>(Registry.create()).activateInRelease100(Registry.create());
+    private final Host<Registry.State> host = new Host<>(Registry.create()).activateUnshaped(Registry.create());
 
     @Test
     void loggedCallsReplayWithTheMappingOfTheirRelease() throws IOException
@@ -47,7 +47,7 @@ class ReleasedCallsTest
 
     private static Host<Registry.State> beforeVersion2()
     {
-        return new Host<>(Registry.create().withVersion(2)).activateInRelease100(Registry.create());
+        return new Host<>(Registry.create().withVersion(2)).activateUnshaped(Registry.create());
     }
 
     /** It has no value that the released mapping omits. */

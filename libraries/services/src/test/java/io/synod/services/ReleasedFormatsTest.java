@@ -115,7 +115,7 @@ class ReleasedFormatsTest
 
     private static Host<?> inRelease100(final Service<?> service)
     {
-        return new Host<>(service).activateInRelease100(service);
+        return new Host<>(service).activateUnshaped(service);
     }
 
     @Test

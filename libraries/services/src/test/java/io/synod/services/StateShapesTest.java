@@ -227,7 +227,7 @@ class StateShapesTest
     {
         final Supplier<Service<?>> code = () -> Service.of(StateTest.Anything.class, factory);
         for (final Host<?> host : List.of(Host.active(code.get()),
-            new Host<>(code.get()).activateInRelease100(code.get()),
+            new Host<>(code.get()).activateUnshaped(code.get()),
             new Host<>(code.get()).activateInFormat1(code.get())))
         {
             assertEquals("", host.command("{'touch':[]}"));
@@ -235,13 +235,13 @@ class StateShapesTest
         }
     }
 
-    /** Release 1.0.0 wrote the snapshot, after {@code add(0)}. */
-    private static Host<Notebooks.Storable> fromRelease100() throws IOException
+    /** The snapshot is that of an unshaped version, after {@code add(0)}. */
+    private static Host<Notebooks.Storable> fromUnshapedSnapshot() throws IOException
     {
         final byte[] snapshot = Base64.getDecoder()
             .decode(Files.readString(Path.of("src/test/resources/released/notebook-1.0.0.txt")).strip());
         final Host<Notebooks.Storable> host = new Host<>(Service.of(Shown.class, Notebooks.Storable::new));
-        host.activateInRelease100(host.service).service.restore(new ByteArrayInputStream(snapshot));
+        host.activateUnshaped(host.service).service.restore(new ByteArrayInputStream(snapshot));
         assertArrayEquals(snapshot, host.snapshot());
         return host;
     }
@@ -252,7 +252,7 @@ class StateShapesTest
         final List<String> fields = List.of(".orders", ".total", ".prices", ".wallet");
         for (int index = 0; index < fields.size(); index++)
         {
-            final Host<?> host = fromRelease100();
+            final Host<?> host = fromUnshapedSnapshot();
             add(host, index + 1);
             assertContains(assertThrows(IOException.class, host::snapshot), fields.get(index), "raise it");
         }
@@ -262,7 +262,7 @@ class StateShapesTest
     void theNextVersionKeepsWhatAReleasedOneCouldNotStore() throws IOException
     {
         final Supplier<Service<?>> next = () -> Service.of(Shown.class, Notebooks.Storable::new).withVersion(2);
-        final Host<?> host = new Host<>(next.get()).activateInRelease100(fromRelease100().service);
+        final Host<?> host = new Host<>(next.get()).activateUnshaped(fromUnshapedSnapshot().service);
         add(host, 0, 1, 2, 3, 4);
         assertThrows(IOException.class, host::snapshot);
         host.activate(next.get());

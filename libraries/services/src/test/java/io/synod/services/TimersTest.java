@@ -204,11 +204,11 @@ class TimersTest
     }
 
     @Test
-    void soDoesOneInAVersionOfRelease100()
+    void soDoesOneInAnUnshapedVersion()
     {
         final Service<Planner> code = Service.of(StateTest.Anything.class, Planner::new);
         final Set<String> team = new LinkedHashSet<>();
-        final Teams teams = fired(new Host<>(code).activateInRelease100(code), new Teams(team, team), "");
+        final Teams teams = fired(new Host<>(code).activateUnshaped(code), new Teams(team, team), "");
         assertSame(teams.first(), teams.second());
     }
 

@@ -215,9 +215,9 @@ class ValueClassesTest
     }
 
     @Test
-    void soDoesOneInAVersionOfRelease100() throws Exception
+    void soDoesOneInAnUnshapedVersion() throws Exception
     {
-        assertAgreesAfterARestart(new Host<>(create()).activateInRelease100(create()));
+        assertAgreesAfterARestart(new Host<>(create()).activateUnshaped(create()));
     }
 
     private static void assertAgreesAfterARestart(final Host<State> live) throws Exception

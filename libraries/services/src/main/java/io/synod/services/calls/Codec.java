@@ -88,7 +88,7 @@ public abstract class Codec
     /** Throws unless two values are the same, or would arrive as the same. */
     public final void requireSame(final Shapes shapes, final Object sent, final Object received) throws IOException
     {
-        require(Sameness.holds(shapes, sent, received) || Arrays.equals(toBytes(sent), toBytes(received)));
+        require(ValueEquality.holds(shapes, sent, received) || Arrays.equals(toBytes(sent), toBytes(received)));
     }
 
     final void requireExactly(final Class<?> type, final Object value) throws CodecException

@@ -4,18 +4,12 @@ package io.synod.services.calls;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
@@ -25,65 +19,39 @@ import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.synod.services.json.CustomJson;
 import io.synod.services.json.Schema;
 import io.synod.services.json.SealedTypes;
-import io.synod.services.json.TypeScan;
 import io.synod.services.state.Internals;
 import io.synod.services.types.Instances;
 import io.synod.services.types.Rule;
 import io.synod.services.types.Shape;
 import io.synod.services.types.Shapes;
 
-/**
- * Creates the codecs of one version of a service, by the {@link Shape} of each class, and describes the types for the
- * {@link Schema}. It is not thread-safe.
- */
+/** Creates the codecs of one version of a service, by the {@link Shape} of each class. It is not thread-safe. */
 public final class Codecs
 {
-    private static final String ELEMENT = Schema.SINCE_FORMAT_2 + "sent ";
-    private static final int MAX_NAME_LENGTH = 500;
     private static final TypeFactory TYPES = TypeFactory.defaultInstance();
 
+    /** The types of all codecs so far. */
+    public final SentTypes types;
+
     private final Shapes shapes;
-    /** Null for a client, which has every part, skips those of newer versions, and accepts null items. */
-    private final Schema active;
-    private final SortedMap<String, String> elements = new TreeMap<>();
-    private final Map<String, Class<?>> classes = new HashMap<>();
     private final Map<String, Codec> named = new HashMap<>();
-    private final Set<Class<?>> endless = new HashSet<>();
     private final List<String> refusals = new ArrayList<>();
-    private final List<String> required = new ArrayList<>();
     private boolean hasSortedTypes;
 
-    private Codecs(final Shapes shapes, final Schema active)
+    private Codecs(final Shapes shapes, final SentTypes types)
     {
         this.shapes = shapes;
-        this.active = active;
+        this.types = types;
     }
 
     public static Codecs ofClient(final Shapes shapes)
     {
-        return new Codecs(shapes, null);
+        return new Codecs(shapes, new SentTypes(null));
     }
 
     public static Codecs ofMember(final Shapes shapes, final Schema active)
     {
-        return new Codecs(shapes, active);
-    }
-
-    /** The element of a method, an event, a type or a part of a type in a {@link Schema}. */
-    public static String element(final String name)
-    {
-        return ELEMENT + name;
-    }
-
-    public SortedMap<String, String> elements()
-    {
-        return elements;
-    }
-
-    /** The application's types so far. */
-    public Collection<Class<?>> classes()
-    {
-        return classes.values();
+        return new Codecs(shapes, new SentTypes(active));
     }
 
     /** A sentence for each use of a type that cannot be sent. */
@@ -92,37 +60,12 @@ public final class Codecs
         return refusals;
     }
 
-    /** The fields that the active version lacks, and without which their classes cannot be created. */
-    public List<String> required()
-    {
-        return required;
-    }
-
-    boolean rejectsNullPrimitives()
-    {
-        return active != null && active.has(Schema.STRICT_NULLS);
-    }
-
     /** Whether Jackson's mapping may write one of the types so far in another way. */
     public boolean differsFromJackson()
     {
         return hasSortedTypes || !refusals.isEmpty() ||
-            classes().stream().anyMatch(type -> shapes.of(type).rule() != null || CustomJson.isAnnotated(type));
-    }
-
-    /** Adds an element to the description, and returns whether the active version has it. */
-    public boolean add(final String name, final String description)
-    {
-        elements.put(element(name), description);
-        return active == null || active.has(element(name));
-    }
-
-    void require(final String type, final String part)
-    {
-        if (active.has(element(type)))
-        {
-            required.add(type + "." + part);
-        }
+            types.classes().stream()
+                .anyMatch(type -> shapes.of(type).rule() != null || CustomJson.isAnnotated(type));
     }
 
     /** {@code path} names the use of the type, for messages. */
@@ -145,7 +88,7 @@ public final class Codecs
         {
             final String name = type.getSimpleName() + "." + field.getName();
             final Codec content = of(typeOf(field, TYPES.constructType(type)), path + ", in " + name);
-            if (!(content instanceof Refused) && field.trySetAccessible() && add(name, content.description))
+            if (!(content instanceof Refused) && field.trySetAccessible() && types.add(name, content.description))
             {
                 codec.add(field, content);
             }
@@ -167,36 +110,36 @@ public final class Codecs
         final Object initial,
         final String path)
     {
-        final Supplier<Codec> plain = () -> of(typeOf(field, owner), nulls, initial, path);
+        final Function<Codecs, Codec> plain = codecs -> codecs.of(typeOf(field, owner), nulls, initial, path);
         if (!field.isAnnotationPresent(JsonSerialize.class))
         {
-            return plain.get();
+            return plain.apply(this);
         }
-        final Codec exact = unlessRefused(plain);
+        final Codec exact = attempt(plain);
         if (exact != null && !field.isAnnotationPresent(JsonDeserialize.class))
         {
             return exact;
         }
         final CustomCodec custom = new CustomCodec(
-            "custom " + field.getType().getSimpleName(), shapes, CustomJson.inCalls(owner, name), active != null);
+            "custom " + field.getType().getSimpleName(), shapes, CustomJson.inCalls(owner, name), types.isOfMember());
         custom.fallBackOn(exact);
         return custom;
     }
 
-    /** Returns null, and leaves no trace, if the type or one of its parts is refused. */
-    private Codec unlessRefused(final Supplier<Codec> creation)
+    /** Creates a codec with separate tables. Returns null, and drops those, if the type or a part of it is refused. */
+    private Codec attempt(final Function<Codecs, Codec> creation)
     {
-        final List<Map<String, ?>> tables = List.of(elements, classes, named);
-        final List<Set<String>> before = tables.stream().map(table -> Set.copyOf(table.keySet())).toList();
-        final int count = refusals.size();
-        final Codec codec = creation.get();
-        if (refusals.size() == count)
+        final Codecs separate = new Codecs(shapes, types.newAttempt());
+        separate.named.putAll(named);
+        final Codec codec = creation.apply(separate);
+        if (!separate.refusals.isEmpty())
         {
-            return codec;
+            return null;
         }
-        refusals.subList(count, refusals.size()).clear();
-        IntStream.range(0, tables.size()).forEach(i -> tables.get(i).keySet().retainAll(before.get(i)));
-        return null;
+        types.addAll(separate.types);
+        named.putAll(separate.named);
+        hasSortedTypes |= separate.hasSortedTypes;
+        return codec;
     }
 
     private static Codec nullable(final Codec codec, final Nulls nulls)
@@ -220,7 +163,7 @@ public final class Codecs
         {
             return isCustom(raw) ? custom(type, shape, path) : plain(type, shape, nulls, initial, path);
         }
-        catch (final BadName ex)
+        catch (final SentTypes.BadName ex)
         {
             return refuse(raw, ex.getMessage(), path);
         }
@@ -238,12 +181,12 @@ public final class Codecs
 
     private Codec custom(final JavaType type, final Shape shape, final String path)
     {
-        final String name = "custom " + nameOf(type);
+        final String name = "custom " + types.nameOf(type);
         if (!named.containsKey(name))
         {
-            final CustomCodec codec = new CustomCodec(name, shapes, CustomJson.inCalls(type, null), active != null);
+            final CustomCodec codec = new CustomCodec(name, shapes, CustomJson.inCalls(type, null), types.isOfMember());
             named.put(name, codec);
-            codec.fallBackOn(unlessRefused(() -> plain(type, shape, Nulls.UNKNOWN, null, path)));
+            codec.fallBackOn(attempt(codecs -> codecs.plain(type, shape, Nulls.UNKNOWN, null, path)));
         }
         return named.get(name);
     }
@@ -254,7 +197,7 @@ public final class Codecs
         final Class<?> raw = type.getRawClass();
         return switch (shape.kind())
         {
-            case VALUE -> new ValueCodec(raw, active != null);
+            case VALUE -> new ValueCodec(raw, types.isOfMember());
             case ARRAY -> new ArrayCodec(raw.getComponentType(), items(type.getContentType(), nulls.argument(0), path));
             case OPTIONAL -> type.containedTypeOrUnknown(0).hasRawClass(Optional.class) ?
                 refuse(raw, " inside another: use a sealed interface", path) :
@@ -270,7 +213,7 @@ public final class Codecs
     private Items items(final JavaType type, final Nulls nulls, final String path)
     {
         final Codec codec = nullable(of(type, nulls, null, path), nulls);
-        return new Items(codec, active == null || codec.acceptsNull());
+        return new Items(codec, !types.isOfMember() || codec.acceptsNull());
     }
 
     /** Returns the declared class, or else that of the initial value, if an empty instance can be created. */
@@ -311,7 +254,7 @@ public final class Codecs
         {
             return uncreatable(type, path);
         }
-        final String name = nameOf(type);
+        final String name = types.nameOf(type);
         final String key = name + " as " + created.getName();
         if (!named.containsKey(key))
         {
@@ -319,49 +262,33 @@ public final class Codecs
             named.put(key, codec);
             final List<Codec> parts = rule.parts(type).stream().map(part -> of(part, path)).toList();
             parts.forEach(codec::add);
-            add(name, parts.stream().map(part -> part.description).collect(Collectors.joining(", ", "sent as ", "")));
+            types.add(name,
+                parts.stream().map(part -> part.description).collect(Collectors.joining(", ", "sent as ", "")));
         }
         return named.get(key);
-    }
-
-    private String nameOf(final JavaType type)
-    {
-        final Class<?> raw = type.getRawClass();
-        final Class<?> other = classes.putIfAbsent(raw.getSimpleName(), raw);
-        final String name = TypeScan.nameOf(type);
-        if (other != null && other != raw)
-        {
-            throw new BadName(", and " + other.getName() + " has the same simple name: rename one of them");
-        }
-        if (name.length() > MAX_NAME_LENGTH || endless.contains(raw))
-        {
-            endless.add(raw);
-            throw new BadName(", whose type arguments grow without end: use a class without type parameters");
-        }
-        return name;
     }
 
     private Codec named(final JavaType declared, final Shape shape, final String path)
     {
         final JavaType type = SealedTypes.subtype(declared, declared.getRawClass());
-        final String name = nameOf(type);
+        final String name = types.nameOf(type);
         if (named.containsKey(name))
         {
             return named.get(name);
         }
         if (shape.kind() == Shape.Kind.ENUM)
         {
-            named.put(name, new EnumCodec(shape.type(), this));
+            named.put(name, new EnumCodec(shape.type(), types));
         }
         else if (shape.kind() == Shape.Kind.SEALED)
         {
             final SealedCodec codec = new SealedCodec(name);
             named.put(name, codec);
-            add(name, "sealed interface");
+            types.add(name, "sealed interface");
             SealedTypes.classesOf(shape.type()).forEach((key, permitted) ->
             {
                 final Codec content = of(SealedTypes.subtype(type, permitted), path);
-                if (add(name + "." + key, content.description))
+                if (types.add(name + "." + key, content.description))
                 {
                     codec.add(permitted, content);
                 }
@@ -369,22 +296,11 @@ public final class Codecs
         }
         else
         {
-            final ObjectCodec codec = new ObjectCodec(name, shapes, shape, active == null);
+            final ObjectCodec codec = new ObjectCodec(name, shapes, shape, !types.isOfMember());
             named.put(name, codec);
-            add(name, "object");
+            types.add(name, "object");
             codec.addFields(type, this, path.split(",", 2)[0]);
         }
         return named.get(name);
-    }
-
-    /** A type has no name that tells it from all others. The message follows the name of its class. */
-    private static final class BadName extends RuntimeException
-    {
-        private static final long serialVersionUID = 1;
-
-        BadName(final String why)
-        {
-            super(why);
-        }
     }
 }

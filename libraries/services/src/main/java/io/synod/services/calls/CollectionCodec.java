@@ -101,7 +101,7 @@ final class CollectionCodec extends Codec
         final String order = isSorted ? nameOfOrder(JdkCollections.comparatorOf(value)) : null;
         if (!isOfJdk)
         {
-            Sameness.require(shapes, value, build(null, keys == null ? (Collection<?>)value : pairsOf(value)));
+            ValueEquality.require(shapes, value, build(null, keys == null ? (Collection<?>)value : pairsOf(value)));
         }
         else if (type == LinkedHashMap.class && Internals.isInAccessOrder(value) && !Internals.isInAccessOrder(initial))
         {
@@ -137,7 +137,7 @@ final class CollectionCodec extends Codec
     private String nameOfOrder(final Comparator<?> order) throws CodecException
     {
         final Object actual = Objects.requireNonNullElse(order, Comparator.naturalOrder());
-        if (Sameness.holds(shapes, actual, Objects.requireNonNullElse(usualOrder, Comparator.naturalOrder())))
+        if (ValueEquality.holds(shapes, actual, Objects.requireNonNullElse(usualOrder, Comparator.naturalOrder())))
         {
             return null;
         }

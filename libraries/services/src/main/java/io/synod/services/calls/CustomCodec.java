@@ -49,7 +49,7 @@ final class CustomCodec extends Codec
         final byte[] custom;
         try
         {
-            custom = proved(value);
+            custom = verified(value);
         }
         catch (final CodecException ex)
         {
@@ -66,7 +66,7 @@ final class CustomCodec extends Codec
         out.writeRawValue(new String(custom, StandardCharsets.UTF_8));
     }
 
-    private byte[] proved(final Object value) throws CodecException
+    private byte[] verified(final Object value) throws CodecException
     {
         final byte[] custom;
         try
@@ -80,7 +80,7 @@ final class CustomCodec extends Codec
         final Object decoded = decode(custom);
         if (!hasSameActiveFields(value, decoded))
         {
-            Sameness.require(shapes, value, decoded);
+            ValueEquality.require(shapes, value, decoded);
         }
         return custom;
     }

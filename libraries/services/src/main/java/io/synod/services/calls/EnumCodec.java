@@ -16,16 +16,16 @@ final class EnumCodec extends Codec
     private final Map<Object, JsonNode> labels;
     private final Map<String, Object> active = new HashMap<>();
 
-    EnumCodec(final Class<?> type, final Codecs codecs)
+    EnumCodec(final Class<?> type, final SentTypes types)
     {
         super(type.getSimpleName());
         labels = JsonNames.ofConstants(type);
-        codecs.add(description, "enum");
+        types.add(description, "enum");
         final Object[] constants = type.getEnumConstants();
         for (int i = 0; i < constants.length; i++)
         {
             final String name = nameOf(constants[i]);
-            if (codecs.add(description + "." + name, "position " + i))
+            if (types.add(description + "." + name, "position " + i))
             {
                 active.put(name, constants[i]);
             }

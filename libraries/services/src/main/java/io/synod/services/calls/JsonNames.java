@@ -24,16 +24,16 @@ import io.synod.services.json.Mappers;
 import io.synod.services.types.Instances;
 
 /**
- * The names that Jackson's annotations give to the fields of one class. A name loses nothing, and clients of earlier
- * releases use it, so calls keep it. They ignore the annotations that hide or reshape a field.
+ * The names that Jackson's annotations give to the fields of one class. A name loses nothing, and Jackson's mapping
+ * uses it, so calls keep it. They ignore the annotations that hide or reshape a field.
  */
 final class JsonNames
 {
     private static final ObjectMapper JACKSON = Mappers.forRequests();
 
-    /** Properties that only a getter has. Clients of earlier releases send them, and nobody reads them. */
+    /** Properties that only a getter has. Jackson's mapping sends them, and nobody reads them. */
     final List<String> derived = new ArrayList<>();
-    /** Whether members of earlier releases may send a field's value under another name. */
+    /** Whether Jackson's mapping may send a field's value under another name. */
     final boolean isReshaped;
 
     private final Map<String, String> names = new HashMap<>();

@@ -49,7 +49,7 @@ final class ObjectCodec extends Codec
     private final List<Part> parts = new ArrayList<>();
     private final Map<String, Part> byName = new HashMap<>();
     private final Set<String> skipped = new HashSet<>();
-    /** The fields whose types cannot be sent, although an earlier release has accepted them. */
+    /** The fields whose types cannot be sent, although Jackson's mapping accepts them. */
     private final Map<Field, String> unsendable = new LinkedHashMap<>();
     /** As the constructor without parameters leaves it; null if there is none. */
     private final Object prototype;
@@ -96,20 +96,21 @@ final class ObjectCodec extends Codec
             {
                 unsendable.put(field, refused.why);
             }
-            else if (codecs.add(description + "." + name, codec.description + (part.isNotNull ? "!" : "")))
+            else if (codecs.types.add(description + "." + name, codec.description + (part.isNotNull ? "!" : "")))
             {
                 parts.add(part);
                 byName.put(name, part);
             }
             else if (part.isNotNull && !part.isInitialized)
             {
-                codecs.require(description, name);
+                codecs.types.require(description, name);
             }
         }
-        names.derived.stream().filter(name -> !used.contains(name) && codecs.add(description + "." + name, "derived"))
+        names.derived.stream()
+            .filter(name -> !used.contains(name) && codecs.types.add(description + "." + name, "derived"))
             .forEach(skipped::add);
         isReshaped = names.isReshaped;
-        rejectsNullPrimitives = codecs.rejectsNullPrimitives();
+        rejectsNullPrimitives = codecs.types.rejectsNullPrimitives();
         // Idempotency keys compare requests as text, so a client keeps Jackson's order: a superclass comes first.
         parts.sort(isOfClient ? Comparator.comparingInt(part -> depthOf(part.field.getDeclaringClass())) :
             Comparator.comparing(part -> part.name.getValue()));
@@ -209,7 +210,7 @@ final class ObjectCodec extends Codec
         }
         if (unknown != null && isReshaped && parts.stream().anyMatch(part -> !isSent[part.index]))
         {
-            // It is not the field of a newer version, but another name that the unshaped mapping has used.
+            // It is not the field of a newer version, but another name that Jackson's mapping has used.
             throw CodecException.inactive(description, unknown);
         }
         return shape.instance() != null ? shape.instance() : create(values, isSent);
@@ -263,7 +264,7 @@ final class ObjectCodec extends Codec
         for (final Part part : parts)
         {
             final Object kept = valueOf(part.field, record);
-            if (!Objects.deepEquals(kept, sent[part.index]) && !Sameness.holds(shapes, kept, valueOf(part.field,
+            if (!Objects.deepEquals(kept, sent[part.index]) && !ValueEquality.holds(shapes, kept, valueOf(part.field,
                 shape.create(shape.fields().stream().map(field -> valueOf(field, record)).toArray()))))
             {
                 throw new CodecException("the constructor of " + description + " changes it each time it runs: " +

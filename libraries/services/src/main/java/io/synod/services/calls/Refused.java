@@ -6,7 +6,7 @@ import java.io.IOException;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 
-/** Stands for a type that cannot be sent. A service that an earlier release has accepted must still start. */
+/** Stands for a type that cannot be sent. A service whose unshaped version has it must still start. */
 final class Refused extends Codec
 {
     final String why;

@@ -55,7 +55,7 @@ final class RuleCodec extends Codec
         final Object joined = join(split);
         if (!isOtherImplementation(value, joined))
         {
-            Sameness.require(shapes, value, joined);
+            ValueEquality.require(shapes, value, joined);
         }
         if (parts.size() == 1)
         {

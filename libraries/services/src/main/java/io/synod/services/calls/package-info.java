@@ -7,7 +7,7 @@
  *   Codecs --&gt; Codec                       one for each declared type, with the parts of one version
  *   ObjectCodec --&gt; Creator, JsonNames     runs constructors, and keeps the names from annotations
  *               --&gt; KotlinClass            nullable types and default values
- *   RuleCodec, CustomCodec --&gt; Sameness    checks a value that other code rebuilds, before it is sent
+ *   RuleCodec, CustomCodec --&gt; ValueEquality    checks a value that other code rebuilds, before it is sent
  * </pre>
  *
  * May import: {@code io.synod.services.json}, {@code io.synod.services.state}, {@code io.synod.services.types},

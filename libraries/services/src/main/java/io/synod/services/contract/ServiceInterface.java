@@ -37,7 +37,7 @@ public final class ServiceInterface
     public final Shapes shapes;
     /** Has every method, and every part of their types. */
     public final ShapeMapping mapping;
-    /** Whether release 1.0.0 accepts the interface. */
+    /** Whether an unshaped version can have the interface. */
     public final boolean fitsUnshaped;
 
     /** Null for {@link #PRESENCE}. */
@@ -99,7 +99,7 @@ public final class ServiceInterface
         return new ServiceInterface(type, annotations, new TypeScan(), Origin.Basis.PACKAGE);
     }
 
-    /** An interface that release 1.0.0 accepts must still start. */
+    /** An interface that an unshaped version can have must still start. */
     public void warnOfRefusals()
     {
         mapping.codecs.refusals().forEach(refusal -> System.getLogger(ServiceInterface.class.getName()).log(

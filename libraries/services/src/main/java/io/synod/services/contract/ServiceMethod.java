@@ -24,7 +24,7 @@ import io.synod.services.types.Shapes;
 /** A command or query of a service's interface. */
 public final class ServiceMethod
 {
-    /** An argument or a result. {@code description} is as in a unshaped {@link Schema}, and null outside one. */
+    /** An argument or a result. {@code description} is as in an unshaped {@link Schema}, and null outside one. */
     public record Value(JavaType declared, String description)
     {
         public boolean isOptional()
@@ -74,7 +74,7 @@ public final class ServiceMethod
     public final List<Value> parameters;
     public final Value result;
     public final List<Class<?>> exceptions;
-    /** Null if release 1.0.0 refuses the method. */
+    /** Null if an unshaped version cannot have the method. */
     public final Unshaped unshaped;
 
     private final MethodHandle invoker;

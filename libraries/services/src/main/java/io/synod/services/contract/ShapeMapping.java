@@ -38,7 +38,7 @@ public final class ShapeMapping implements Mapping
         {
             final Codec codec = codecs.of(
                 TypeFactory.defaultInstance().constructType(type), "@Emits of " + service.type.getSimpleName());
-            if (codecs.add(ServiceInterface.eventElement(name), codec.description))
+            if (codecs.types.add(ServiceInterface.eventElement(name), codec.description))
             {
                 events.put(type, codec);
             }
@@ -50,7 +50,7 @@ public final class ShapeMapping implements Mapping
         final List<Codec> parameters = IntStream.range(0, method.parameters.size()).mapToObj(index ->
             codecs.ofParameter(method.method, index, method.parameters.get(index).declared(), method.path)).toList();
         final Codec result = method.isVoid() ? null : codecs.of(method.result.declared(), method.path);
-        if (codecs.add(method.element, method.describe(result == null ? "void" : result.description,
+        if (codecs.types.add(method.element, method.describe(result == null ? "void" : result.description,
             parameters.stream().map(parameter -> parameter.description).toList())))
         {
             methods.put(method, new Signature(parameters, result));

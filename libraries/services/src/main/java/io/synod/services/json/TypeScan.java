@@ -72,7 +72,7 @@ public final class TypeScan
     private Shapes shapes;
     private boolean fitsUnshaped = true;
 
-    /** Whether a field that release 1.0.0 refuses is described by the name of its type, for shapes to decide. */
+    /** Whether a field that Jackson's view refuses is described by the name of its type, for shapes to decide. */
     private boolean isLenient;
     private IllegalArgumentException badInitializer;
 
@@ -86,7 +86,7 @@ public final class TypeScan
         elements.put(element, description);
     }
 
-    /** Whether release 1.0.0 accepts the state's classes. */
+    /** Whether an unshaped version can have the state's classes. */
     public boolean fitsUnshaped()
     {
         return fitsUnshaped;
@@ -246,7 +246,7 @@ public final class TypeScan
             add(name, Schema.OBJECT);
             add(raw.getSimpleName(), Schema.OBJECT);
             final boolean wasLenient = isLenient;
-            // The fields of a class with a rule are its own business, unless release 1.0.0 has stored them.
+            // The fields of a class with a rule are its own business, unless an unshaped version stores them.
             isLenient = wasLenient && shapes.of(raw).kind() == Shape.Kind.TRANSPARENT;
             final boolean needsNoConstructor = isLenient && Instances.constructorOf(raw) == null;
             fitsUnshaped &= !needsNoConstructor;
@@ -266,7 +266,7 @@ public final class TypeScan
         return description;
     }
 
-    /** Describes a type that release 1.0.0 refuses by its name, for shapes to decide. */
+    /** Describes a type that Jackson's view refuses by its name, for shapes to decide. */
     public String scanOrName(final JavaType type, final String where)
     {
         final String description = tryScan(type, where);
@@ -274,7 +274,7 @@ public final class TypeScan
         return description != null ? description : nameOf(type);
     }
 
-    /** Returns null, and leaves no trace, if release 1.0.0 refuses the type. */
+    /** Returns null, and leaves no trace, if Jackson's view refuses the type. */
     public String tryScan(final JavaType type, final String where)
     {
         final Set<String> elementsBefore = Set.copyOf(elements.keySet());

@@ -72,7 +72,7 @@ public final class Format1State implements StateCodec
             reserve.grow(json.size());
             final Object copy = read(json.input(reserve), instances);
             onLoaded.accept(copy);
-            new Comparison(compared.marks(), true, reserve::check).check(state, copy);
+            Comparison.ofJson(compared.marks(), reserve::check).check(state, copy);
         });
         return json::writeTo;
     }
@@ -82,27 +82,30 @@ public final class Format1State implements StateCodec
      * that. So all members restore JSON once more, unless that would change the state.
      */
     @Override
-    public Object copy(final Object state, final Supplier<?> instances, final boolean isNextFormat2) throws IOException
+    public Object copy(final Object state, final Supplier<?> instances) throws IOException
     {
         try
         {
-            final Json json = new Json();
-            write(state, json);
-            final Object copy = read(json.input(new HeapReserve(0)), instances);
-            if (isNextFormat2)
-            {
-                new Comparison(written.marks(), true, () -> {}).withoutOpaqueFields().check(state, copy);
-            }
+            final Object copy = copyForFormat1(state, instances);
+            Comparison.ofJson(written.marks(), () -> {}).withoutOpaqueFields().check(state, copy);
             return copy;
         }
         catch (final IOException ex)
         {
-            if (!isNextFormat2 || ex.getCause() instanceof Error)
+            if (ex.getCause() instanceof Error)
             {
                 throw ex;
             }
-            return new GraphCodec(types, written).copy(state, instances, true);
+            return new GraphCodec(types, written).copy(state, instances);
         }
+    }
+
+    @Override
+    public Object copyForFormat1(final Object state, final Supplier<?> instances) throws IOException
+    {
+        final Json json = new Json();
+        write(state, json);
+        return read(json.input(new HeapReserve(0)), instances);
     }
 
     private static final class Json extends ByteArrayOutputStream

@@ -19,7 +19,7 @@ import io.synod.services.contract.ServiceInterface;
 import io.synod.services.json.PlainJson;
 
 /**
- * Sends the calls that have a second form, for versions with the {@link JacksonMapping}. A client cannot know which
+ * Sends the calls that may have a second form, for versions with the {@link JacksonMapping}. A client cannot know which
  * version is active, so it sends the form that has last been accepted. Each mapping refuses the other's form without
  * running the method, and then this sends the other.
  */

@@ -19,7 +19,7 @@ import io.synod.services.types.Shapes;
 
 /**
  * The shapes that release 1.0.0 gives to the classes of a state. The versions that it has activated keep them. They
- * omit synthetic fields and those that a library declares transient, so the proof fails if such a field has data.
+ * omit synthetic fields and those that a library declares transient, so verification fails if such a field has data.
  */
 public final class UnshapedClasses
 {

@@ -15,7 +15,7 @@ final class CodeWatch implements ServiceHistory
     /** In an activation and in snapshots: the oldest version that the activating code could run, and its hash. */
     static final String ELEMENT = Schema.SINCE_FORMAT_2 + "code";
 
-    /** Null unless the application accepts a replay without proof. */
+    /** Null unless the application accepts an unchecked replay. */
     Instant uncheckedUntil;
 
     private final ServiceCode code;

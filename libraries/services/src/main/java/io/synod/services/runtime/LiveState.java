@@ -12,6 +12,7 @@ import java.util.List;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.services.json.Schema;
+import io.synod.services.state.StateCodec;
 import io.synod.services.state.StateTypes;
 import io.synod.support.Causes;
 import io.synod.support.TemporaryFiles;
@@ -65,7 +66,7 @@ final class LiveState
         {
             if (!isManual() && running.type.stored.refusal == null)
             {
-                trial.instance = loaded(context.encoding.state.copy(instance, trial.running::instance, true));
+                trial.instance = loaded(context.encoding.state.copy(instance, trial.running::instance));
                 trial.isBorrowed = false;
             }
         }
@@ -160,7 +161,9 @@ final class LiveState
         {
             try
             {
-                instance = loaded(context.encoding.state.copy(instance, running::instance, nextEncoding().isFormat2));
+                final StateCodec codec = context.encoding.state;
+                instance = loaded(nextEncoding().isFormat2 ?
+                    codec.copy(instance, running::instance) : codec.copyForFormat1(instance, running::instance));
             }
             catch (final IOException ex)
             {

@@ -154,8 +154,8 @@ public final class RequestReader
         final Active active = methods.get(name);
         if (active == null && !isFormat2 && Envelope.NAMES.contains(name))
         {
-            throw new Refusal(Refusal.INACTIVE, "idempotency keys and callers need a version of the service that " +
-                "was activated with release 1.0.0 or later: upgrade all members, and raise Service.withVersion");
+            throw new Refusal(Refusal.INACTIVE, "idempotency keys and callers need a version of the service in " +
+                "format 2: raise Service.withVersion");
         }
         if (active == null)
         {

@@ -16,6 +16,7 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.services.calls.Codec;
 import io.synod.services.calls.Codecs;
+import io.synod.services.calls.SentTypes;
 import io.synod.services.contract.ServiceInterface;
 import io.synod.services.contract.ServiceMethod;
 import io.synod.services.contract.ShapeMapping;
@@ -90,14 +91,15 @@ final class ServiceClass
         service.methods.values().forEach(method -> addDetails(method, scan));
         service.warnOfRefusals();
         warnOfRefusal();
-        classes = Stream.concat(scan.classes().stream(), service.mapping.codecs.classes().stream()).distinct().toList();
+        classes =
+            Stream.concat(scan.classes().stream(), service.mapping.codecs.types.classes().stream()).distinct().toList();
         scan.add(Schema.FORMAT, "2");
         unshaped = new UnshapedSchema(service, stored, scan.schema());
         if (stored.refusal == null)
         {
             scan.add(Schema.SHAPES, "");
             scan.add(Schema.STRICT_NULLS, "");
-            service.mapping.codecs.elements().forEach(scan::add);
+            service.mapping.codecs.types.elements().forEach(scan::add);
             Stream.ofNullable(timerType).forEach(payload -> scan.add(TIMER, TypeScan.nameOf(payload)));
         }
         else
@@ -175,7 +177,7 @@ final class ServiceClass
         }
         if (active.has(Schema.SHAPES))
         {
-            new ShapeMapping(service, Codecs.ofMember(service.shapes, active)).codecs.required()
+            new ShapeMapping(service, Codecs.ofMember(service.shapes, active)).codecs.types.required()
                 .forEach(part -> changes.add(part + " is new, but is neither nullable nor has a default"));
         }
         if (!changes.isEmpty())
@@ -200,7 +202,7 @@ final class ServiceClass
         for (final Class<?> type : classes)
         {
             final String name = type.getSimpleName();
-            final String element = active.has(Codecs.element(name)) ? Codecs.element(name) : name;
+            final String element = active.has(SentTypes.element(name)) ? SentTypes.element(name) : name;
             if (active.has(element))
             {
                 NewComponents.required(type, part -> active.has(element + "." + part) ||

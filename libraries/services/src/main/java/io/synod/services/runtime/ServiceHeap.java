@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicReference;
 /** Compares the heap that a service takes on this member with the member's heap, and with the service's limit. */
 final class ServiceHeap
 {
-    /** The proof of a snapshot needs a second copy of the state, and the garbage collector needs space too. */
+    /** Verifying a snapshot needs a second copy of the state, and the garbage collector needs space too. */
     private static final double SAFE_SHARE = 0.35;
     /** A smaller state is not to blame if other state machines have filled the heap. */
     private static final long MIN_ALARM_BYTES = 1 << 20;

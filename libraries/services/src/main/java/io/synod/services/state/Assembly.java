@@ -14,7 +14,7 @@ abstract class Assembly
 
     Place destination;
 
-    /** In a proof, the value that has been encoded. */
+    /** While a snapshot is verified, the value that has been encoded. */
     Object original;
 
     Assembly(final int count)

@@ -4,7 +4,6 @@ package io.synod.services.state;
 import java.io.IOException;
 import java.lang.reflect.Array;
 import java.util.ArrayDeque;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.EnumMap;
@@ -25,12 +24,14 @@ import java.util.TreeSet;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.function.IntConsumer;
 
+import io.synod.services.state.ClassTraits.Identity;
+import io.synod.services.state.ClassTraits.Kind;
 import io.synod.services.types.JdkCollections;
 import io.synod.services.types.Shapes;
 
 /**
  * Walks a live and a restored state together. It compares classes, fields, order, comparators, and which objects are
- * identical, and so finds what an encoding omits. It knows the objects only through their {@link Anatomy}.
+ * identical, and so finds what an encoding omits. It knows the objects only through their {@link ClassTraits}.
  */
 public final class Comparison
 {
@@ -39,11 +40,11 @@ public final class Comparison
     {
         private final int count;
         private final IntConsumer comparison;
-        private final Anatomy.Part field;
+        private final ClassTraits.Part field;
         private final Scope scope;
         private int index;
 
-        Frame(final int count, final IntConsumer comparison, final Anatomy.Part field, final Scope scope)
+        Frame(final int count, final IntConsumer comparison, final ClassTraits.Part field, final Scope scope)
         {
             this.count = count;
             this.comparison = comparison;
@@ -56,10 +57,10 @@ public final class Comparison
     private enum Scope
     {
         STATE("A constructor must not change what it gets, and onLoaded must change only transient fields"),
-        HIDDEN("Synod does not store all that this object holds. If an earlier release has activated the service's " +
-            "version, raise it. Otherwise create the object in a field's initializer, or name an Adapter for it"),
+        HIDDEN("Synod does not store all that this object holds. If the service's version has an old format, " +
+            "raise it. Otherwise create the object in a field's initializer, or name an Adapter for it"),
         ADAPTER("Its Adapter must keep all that it holds"),
-        FORMAT_1("This version still has the encoding of release 0.3.0: make the field transient, or raise the " +
+        FORMAT_1("This version still stores its state in format 1: make the field transient, or raise the " +
             "version. That resets a field that an annotation hides, and keeps it from then on"),
         CUSTOM_ENCODING("Its custom encoding must keep every field that is not transient"),
         COLLECTION("A restore only adds the items to a new collection. If it has a comparator or is a view, create " +
@@ -72,6 +73,12 @@ public final class Comparison
         {
             this.advice = advice;
         }
+    }
+
+    /** Whether a restore keeps the order of a collection's items. */
+    private enum Order
+    {
+        KEPT, HASHED
     }
 
     private final Deque<Frame> stack = new ArrayDeque<>();
@@ -90,15 +97,26 @@ public final class Comparison
     private final Progress progress;
     private final boolean isFormat1;
     private boolean checksOpaqueFields = true;
-    private Anatomy.Part field;
+    private ClassTraits.Part field;
     private Scope scope;
 
-    public Comparison(final Marks marks, final boolean isFormat1, final Progress progress)
+    private Comparison(final Marks marks, final Scope scope, final Progress progress)
     {
         this.marks = marks;
-        this.isFormat1 = isFormat1;
+        this.scope = scope;
         this.progress = progress;
-        scope = isFormat1 ? Scope.FORMAT_1 : Scope.STATE;
+        isFormat1 = scope == Scope.FORMAT_1;
+    }
+
+    static Comparison ofGraphs(final Marks marks, final Progress progress)
+    {
+        return new Comparison(marks, Scope.STATE, progress);
+    }
+
+    /** Ignores what JSON does not keep: which objects are shared, and the classes of immutable collections. */
+    public static Comparison ofJson(final Marks marks, final Progress progress)
+    {
+        return new Comparison(marks, Scope.FORMAT_1, progress);
     }
 
     /** Such fields may differ between members, so they must not affect what an activation does. */
@@ -163,32 +181,32 @@ public final class Comparison
             return;
         }
         require(live != null && restored != null, "another value");
-        final Anatomy anatomy = marks.anatomyOf(live);
-        if (anatomy.isContext)
+        final ClassTraits traits = marks.traitsOf(live);
+        if (traits.kind == Kind.CONTEXT)
         {
-            require(marks.anatomyOf(restored).isContext, "another value");
+            require(marks.traitsOf(restored).kind == Kind.CONTEXT, "another value");
         }
-        else if (anatomy.isValue)
+        else if (traits.kind == Kind.VALUE)
         {
             require(Objects.equals(live, restored), "another value");
         }
-        else if (anatomy.adapter != null)
+        else if (traits.adapter != null)
         {
-            compareAdapted(anatomy, live, restored);
+            compareAdapted(traits, live, restored);
         }
         else if (live.getClass().isArray())
         {
             compareArrays(live, restored);
         }
-        else if (anatomy.serialForm == null || !compareReplacements(anatomy, live, restored))
+        else if (traits.serialForm == null || !compareReplacements(traits, live, restored))
         {
-            if (anatomy.isCollection && !anatomy.isCustom)
+            if (traits.isCollection() && !traits.isCustom())
             {
-                compareCollections(anatomy, live, restored);
+                compareCollections(traits, live, restored);
             }
             else
             {
-                compareObjects(anatomy, live, restored);
+                compareObjects(traits, live, restored);
             }
         }
     }
@@ -245,29 +263,29 @@ public final class Comparison
         }
     }
 
-    private void compareAdapted(final Anatomy anatomy, final Object live, final Object restored)
+    private void compareAdapted(final ClassTraits traits, final Object live, final Object restored)
     {
         final Object earlier = adapted.putIfAbsent(live, restored);
-        require(earlier == null || earlier == restored || !anatomy.isMutable || scope == Scope.CUSTOM_ENCODING,
-            "a copy of an object that it shares with another field");
+        require(earlier == null || earlier == restored || traits.identity != Identity.MUTABLE ||
+            scope == Scope.CUSTOM_ENCODING, "a copy of an object that it shares with another field");
         if (earlier != restored)
         {
             enter(Scope.ADAPTER);
-            final Object stored = anatomy.adapter.split(live).get(0);
-            final Object again = anatomy.adapter.split(restored).get(0);
+            final Object stored = traits.adapter.split(live).get(0);
+            final Object again = traits.adapter.split(restored).get(0);
             // Items without equals would make equal contents look different.
-            require(!anatomy.definesEquals || !Objects.deepEquals(stored, again) || live.equals(restored),
+            require(!traits.definesEquals || !Objects.deepEquals(stored, again) || live.equals(restored),
                 "another value");
             push(1, i -> compare(stored, again));
         }
     }
 
     /** Returns false unless other objects stand for both values, whose own classes then do not matter. */
-    private boolean compareReplacements(final Anatomy anatomy, final Object live, final Object restored)
+    private boolean compareReplacements(final ClassTraits traits, final Object live, final Object restored)
     {
-        final SerialForm other = marks.anatomyOf(restored).serialForm;
-        final Object replacement = anatomy.serialForm.replacementOf(live);
-        if (replacement == live || other == null || anatomy.isNamed || anatomy.isCustom)
+        final SerialForm other = marks.traitsOf(restored).serialForm;
+        final Object replacement = traits.serialForm.replacementOf(live);
+        if (replacement == live || other == null || traits.isNamed() || traits.isCustom())
         {
             return false;
         }
@@ -280,29 +298,29 @@ public final class Comparison
         return true;
     }
 
-    private void compareObjects(final Anatomy anatomy, final Object live, final Object restored)
+    private void compareObjects(final ClassTraits traits, final Object live, final Object restored)
     {
         require(live.getClass() == restored.getClass(), "another class");
         final boolean isInState = scope != Scope.CUSTOM_ENCODING && scope != Scope.COLLECTION;
-        final boolean isShareable = anatomy.hasIdentity && (isInState || anatomy.isNamed);
+        final boolean isShareable = traits.hasIdentity() && (isInState || traits.isNamed());
         if (isShareable ? !areNew(live, restored) :
-            (anatomy.mayRecur || anatomy.hasIdentity) && !isFirstVisit(live, restored))
+            traits.identity != Identity.NONE && !isFirstVisit(live, restored))
         {
             return;
         }
-        if (anatomy.isCustom && scope != Scope.COLLECTION)
+        if (traits.isCustom() && scope != Scope.COLLECTION)
         {
             scope = Scope.CUSTOM_ENCODING;
         }
-        compareFields(anatomy, live, restored);
-        if (anatomy.isCollection)
+        compareFields(traits, live, restored);
+        if (traits.isCollection())
         {
-            compareItems(live, restored, true);
+            compareItems(live, restored, Order.KEPT);
         }
-        else if (anatomy.serialForm != null)
+        else if (traits.serialForm != null)
         {
             enter(Scope.HIDDEN);
-            compareSerialForms(anatomy.serialForm, live, restored);
+            compareSerialForms(traits.serialForm, live, restored);
         }
     }
 
@@ -329,14 +347,14 @@ public final class Comparison
         }
     }
 
-    private void compareFields(final Anatomy anatomy, final Object live, final Object restored)
+    private void compareFields(final ClassTraits traits, final Object live, final Object restored)
     {
-        push(anatomy.parts.size(), i ->
+        push(traits.parts.size(), i ->
         {
-            final Anatomy.Part part = anatomy.parts.get(i);
+            final ClassTraits.Part part = traits.parts.get(i);
             final Object left = part.reader().apply(live);
             final Object right = part.reader().apply(restored);
-            if (anatomy.isNamed || field == null)
+            if (traits.isNamed() || field == null)
             {
                 field = part;
                 enter(part.field().isSynthetic() || Shapes.isOfJdk(part.field().getDeclaringClass()) ?
@@ -358,30 +376,30 @@ public final class Comparison
         });
     }
 
-    private void compareCollections(final Anatomy anatomy, final Object live, final Object restored)
+    private void compareCollections(final ClassTraits traits, final Object live, final Object restored)
     {
         final boolean isJson = isFormat1 || scope == Scope.CUSTOM_ENCODING;
-        if (scope == Scope.CUSTOM_ENCODING && !isOrdered(live) && live.equals(restored))
+        if (scope == Scope.CUSTOM_ENCODING && orderOf(live) == Order.HASHED && live.equals(restored))
         {
             return;
         }
         if (isJson && JdkCollections.isImmutable(live))
         {
             // JSON keeps only the contents of these.
-            compareItems(live, restored, isOrdered(live));
+            compareItems(live, restored, orderOf(live));
             return;
         }
         require(areOfOneKind(live, restored), "another kind of collection");
-        if (anatomy.hasIdentity && !areNew(live, restored))
+        if (traits.hasIdentity() && !areNew(live, restored))
         {
             return;
         }
-        if (!anatomy.isWrapper)
+        if (traits.kind != Kind.WRAPPER)
         {
-            compareItems(live, restored, isOrdered(live) || !Shapes.isOfJdk(live.getClass()));
+            compareItems(live, restored, Shapes.isOfJdk(live.getClass()) ? orderOf(live) : Order.KEPT);
             scope = Scope.COLLECTION;
         }
-        compareFields(anatomy, live, restored);
+        compareFields(traits, live, restored);
         if (live instanceof TreeSet && !(Internals.MAP_OF_TREE_SET.apply(live) instanceof TreeMap))
         {
             throw new StateException("it is a view of a TreeSet: create the view where you use it");
@@ -409,26 +427,22 @@ public final class Comparison
         return Comparator.naturalOrder().equals(order) ? null : order;
     }
 
-    private static boolean isOrdered(final Object collection)
+    private static Order orderOf(final Object collection)
     {
         return !(collection instanceof Set || collection instanceof Map) || collection instanceof EnumSet ||
             collection instanceof EnumMap || collection instanceof SortedSet || collection instanceof SortedMap ||
-            keysOf(collection).spliterator().hasCharacteristics(Spliterator.ORDERED);
+            JdkCollections.keysOf(collection).spliterator().hasCharacteristics(Spliterator.ORDERED) ?
+            Order.KEPT : Order.HASHED;
     }
 
-    private static Collection<?> keysOf(final Object collection)
+    private void compareItems(final Object live, final Object restored, final Order order)
     {
-        return collection instanceof Map<?, ?> map ? map.keySet() : (Collection<?>)collection;
-    }
-
-    private void compareItems(final Object live, final Object restored, final boolean isOrdered)
-    {
-        final int count = keysOf(live).size();
-        require(count == keysOf(restored).size(), "another number of items");
+        final int count = JdkCollections.keysOf(live).size();
+        require(count == JdkCollections.keysOf(restored).size(), "another number of items");
         final Iterator<?> left = Pairing.contentsOf(live).iterator();
-        final Iterator<?> right = isOrdered || count < 2 ?
+        final Iterator<?> right = order == Order.KEPT || count < 2 ?
             Pairing.contentsOf(restored).iterator() : new Pairing(marks).counterparts(live, restored);
-        final boolean isHashed = !isOrdered || live instanceof HashMap || live instanceof HashSet;
+        final boolean isHashed = order == Order.HASHED || live instanceof HashMap || live instanceof HashSet;
         final Object[] values = new Object[2];
         push(live instanceof Map ? 2 * count : count, i ->
         {
@@ -448,7 +462,7 @@ public final class Comparison
                 counterpart = ((Map.Entry<?, ?>)counterpart).getKey();
             }
             if (isHashed && item != counterpart && counterpart != null &&
-                !(keysOf(live).contains(item) && keysOf(restored).contains(counterpart)))
+                !(JdkCollections.keysOf(live).contains(item) && JdkCollections.keysOf(restored).contains(counterpart)))
             {
                 throw new StateException("the hash code of a key has changed: do not change it while it is a key");
             }

@@ -37,7 +37,7 @@ public final class GraphCodec implements StateCodec
     public long write(final Object state, final OutputStream out) throws IOException
     {
         final long[] heapBytes = {0};
-        final GraphWriter writer = new GraphWriter(state, layout, value -> heapBytes[0] += overheadOf(value));
+        final GraphWriter writer = GraphWriter.forHash(state, layout, value -> heapBytes[0] += overheadOf(value));
         final long length = writer.writeTo(out);
         return length + heapBytes[0] + HEAP_PER_KEY * writer.keysMet;
     }
@@ -73,7 +73,7 @@ public final class GraphCodec implements StateCodec
                 {
                     final Object copy = writeAndRead(state, out, instances, reserve, types.constants::checkUnshared);
                     onLoaded.accept(copy);
-                    new Comparison(layout.marks(), false, () -> reserve.onProgress(out)).check(state, copy);
+                    Comparison.ofGraphs(layout.marks(), () -> reserve.onProgress(out)).check(state, copy);
                 });
             }
 
@@ -87,11 +87,11 @@ public final class GraphCodec implements StateCodec
 
     /** It has no reserve: all members must have the same outcome, so one that lacks heap has to stop. */
     @Override
-    public Object copy(final Object state, final Supplier<?> instances, final boolean isNextFormat2) throws IOException
+    public Object copy(final Object state, final Supplier<?> instances) throws IOException
     {
         final Object copy = writeAndRead(
             state, OutputStream.nullOutputStream(), instances, new HeapReserve(0), types.constants::checkOwnUnshared);
-        new Comparison(layout.marks(), false, () -> {}).withoutOpaqueFields().check(state, copy);
+        Comparison.ofGraphs(layout.marks(), () -> {}).withoutOpaqueFields().check(state, copy);
         return copy;
     }
 
@@ -104,15 +104,15 @@ public final class GraphCodec implements StateCodec
         final SharingCheck constants) throws IOException
     {
         final Queue<Object> encoded = new ArrayDeque<>();
-        final GraphWriter writer = new GraphWriter(state, layout, value -> encoded.add(value == null ? NULL : value))
-            .sharingCustomObjects();
+        final GraphWriter writer =
+            GraphWriter.forSnapshot(state, layout, value -> encoded.add(value == null ? NULL : value));
         final Object copy = new GraphReader(types, new Input(() ->
         {
             final ByteBuffer chunk = writer.next();
             out.write(chunk.array(), chunk.arrayOffset(), chunk.limit());
             reserve.grow(chunk.limit());
             return chunk;
-        })).proving(encoded::remove, () -> reserve.onProgress(out)).read(types.newRoot(instances));
+        })).verifying(encoded::remove, () -> reserve.onProgress(out)).read(types.newRoot(instances));
         constants.check(value -> writer.numbers.numberOf(value) != ObjectNumbers.NONE);
         return copy;
     }

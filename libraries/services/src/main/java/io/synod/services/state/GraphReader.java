@@ -33,7 +33,7 @@ final class GraphReader
     private final List<Heading> headings = new ArrayList<>();
     private final List<ContainerAssembly> unfilled = new ArrayList<>();
     private final List<RuleAssembly> unjoined = new ArrayList<>();
-    private final List<Place> homes = new ArrayList<>();
+    private final List<Place> rootFields = new ArrayList<>();
 
     /** The objects of constructors that have been filled. */
     private final ObjectNumbers reused = new ObjectNumbers();
@@ -60,7 +60,7 @@ final class GraphReader
     }
 
     /** Saves heap: an immutable value that has come back equal is replaced by the next of the encoded values. */
-    GraphReader proving(final Supplier<Object> encoded, final Progress observer)
+    GraphReader verifying(final Supplier<Object> encoded, final Progress observer)
     {
         progress = observer;
         originals = encoded;
@@ -156,7 +156,7 @@ final class GraphReader
         final Place place = top.place();
         final Tag tag = in.oneOf(Tag.ALL);
         final Object original = originals.get();
-        final Object value = tag == Tag.HOME ? readAtHome(place) : readValue(tag, place);
+        final Object value = tag == Tag.ROOT_FIELD ? readForRootField(place) : readValue(tag, place);
         if (value == OPENED)
         {
             stack.peek().original = original;
@@ -168,15 +168,16 @@ final class GraphReader
         }
     }
 
-    private Object readAtHome(final Place place) throws IOException
+    private Object readForRootField(final Place place) throws IOException
     {
         Place best = place;
-        Tag tag = Tag.HOME;
-        for (; tag == Tag.HOME; tag = in.oneOf(Tag.ALL))
+        Tag tag = Tag.ROOT_FIELD;
+        for (; tag == Tag.ROOT_FIELD; tag = in.oneOf(Tag.ALL))
         {
-            final int index = in.below(homes.size());
+            final int index = in.below(rootFields.size());
             final boolean isFinal = Modifier.isFinal(headings.get(0).fields.get(index).field().getModifiers());
-            best = homes.get(index).initial() != null && (isFinal || best.initial() == null) ? homes.get(index) : best;
+            final Place field = rootFields.get(index);
+            best = field.initial() != null && (isFinal || best.initial() == null) ? field : best;
         }
         return readValue(tag, best);
     }
@@ -365,7 +366,7 @@ final class GraphReader
         final Fields fields = new Fields(headings.get(index), place, hasIdentity);
         if (stack.size() == 1)
         {
-            IntStream.range(0, fields.count).forEach(i -> homes.add(fields.placeOf(i)));
+            IntStream.range(0, fields.count).forEach(i -> rootFields.add(fields.placeOf(i)));
         }
         return open(fields);
     }

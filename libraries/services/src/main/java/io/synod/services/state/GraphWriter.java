@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
-import java.util.function.Predicate;
 
 import io.synod.services.types.Rule;
 
@@ -45,6 +44,25 @@ final class GraphWriter implements Input.Chunks
         }
     }
 
+    /** What the bytes are for. */
+    private enum Purpose
+    {
+        /** They are equal on all members. An object with a custom encoding is written wherever it occurs. */
+        HASH,
+        /** As for a hash, without following the references of mutable objects. */
+        SORT_KEY,
+        /**
+         * An object with a custom encoding is written only once, if it may change. It may be an immutable constant
+         * after all, whose identity differs between members.
+         */
+        SNAPSHOT,
+        /**
+         * As for a snapshot, but an immutable record may get a mutable component. Each occurrence then becomes a
+         * separate record, because a member that has restored a snapshot no longer knows which of them were identical.
+         */
+        MIGRATION
+    }
+
     final ObjectNumbers numbers = new ObjectNumbers();
 
     /** The number of keys in sets and maps so far. */
@@ -54,61 +72,59 @@ final class GraphWriter implements Input.Chunks
     private final Map<StoredClass, Integer> headings = new HashMap<>();
     private final Deque<Frame> stack = new ArrayDeque<>();
 
-    /** The values of the root's fields, with their indexes; see {@link Tag#HOME}. */
-    private final IdentityHashMap<Object, List<Integer>> homes = new IdentityHashMap<>();
+    /** The values of the root's fields, with their indexes; see {@link Tag#ROOT_FIELD}. */
+    private final IdentityHashMap<Object, List<Integer>> rootFields = new IdentityHashMap<>();
     private final IdentityHashMap<Object, Object> unfinished = new IdentityHashMap<>();
     private final Layout layout;
     private final Consumer<Object> observer;
-    private Predicate<Object> hasIdentity = record -> true;
-    private MutableSearch mutables;
+    private final Purpose purpose;
+    private final MutableSearch mutables;
 
     /** Null if an object with a custom encoding is written wherever it occurs. */
-    private ObjectNumbers customNumbers;
+    private final ObjectNumbers customNumbers;
     private Fields root;
     private long mutablesMet;
-    private boolean isShallow;
 
-    /** {@code observer} gets each value when its encoding starts. */
-    GraphWriter(final Object graph, final Layout layout, final Consumer<Object> observer)
+    /** {@code source} is the layout of the graph's own classes. {@code observer} gets each value as it starts. */
+    private GraphWriter(
+        final Purpose purpose,
+        final Object graph,
+        final Layout source,
+        final Layout layout,
+        final Consumer<Object> observer)
     {
+        this.purpose = purpose;
         this.layout = layout;
         this.observer = observer;
-        mutables = new MutableSearch(layout);
+        mutables = new MutableSearch(source);
+        customNumbers = purpose == Purpose.SNAPSHOT || purpose == Purpose.MIGRATION ? new ObjectNumbers() : null;
         push(1, index -> graph);
     }
 
-    GraphWriter(final Object graph, final Layout layout)
+    static GraphWriter forHash(final Object graph, final Layout layout, final Consumer<Object> observer)
     {
-        this(graph, layout, value -> {});
+        return new GraphWriter(Purpose.HASH, graph, layout, layout, observer);
     }
 
-    /**
-     * A migration may give an immutable record a mutable component. Each occurrence must then become a separate record,
-     * because a member that has restored a snapshot no longer knows which of them were identical.
-     */
-    GraphWriter migrating(final Layout previous)
+    static GraphWriter forHash(final Object graph, final Layout layout)
     {
-        mutables = new MutableSearch(previous);
-        hasIdentity = mutables::findsIn;
-        return sharingCustomObjects();
+        return forHash(graph, layout, value -> {});
     }
 
-    /**
-     * Writes an object with a custom encoding only once, if it may change. The result must not be hashed: the object
-     * may be an immutable constant after all, whose identity differs between members.
-     */
-    GraphWriter sharingCustomObjects()
+    static GraphWriter forSnapshot(final Object graph, final Layout layout, final Consumer<Object> observer)
     {
-        customNumbers = new ObjectNumbers();
-        return this;
+        return new GraphWriter(Purpose.SNAPSHOT, graph, layout, layout, observer);
     }
 
-    /** Encodes a key of a hash table, without following the references of mutable objects. */
+    static GraphWriter forMigration(final Object graph, final Layout previous, final Layout converted)
+    {
+        return new GraphWriter(Purpose.MIGRATION, graph, previous, converted, value -> {});
+    }
+
+    /** Encodes a key of a hash table. */
     static ByteBuffer sortKeyOf(final Object key, final Layout layout)
     {
-        final GraphWriter writer = new GraphWriter(key, layout);
-        writer.isShallow = true;
-        return writer.encode(Integer.MAX_VALUE);
+        return new GraphWriter(Purpose.SORT_KEY, key, layout, layout, value -> {}).encode(Integer.MAX_VALUE);
     }
 
     @Override
@@ -161,14 +177,60 @@ final class GraphWriter implements Input.Chunks
             @Override
             void writeItem()
             {
-                write(item.apply(index), false);
+                write(item.apply(index));
             }
         });
     }
 
-    private void write(final Object given, final boolean isRecreated)
+    private static Object unwrap(final Object given)
     {
-        final Object value = given instanceof OldObject old ? old.instance : given;
+        return given instanceof OldObject old ? old.instance : given;
+    }
+
+    private void write(final Object given)
+    {
+        final Object value = unwrap(given);
+        if (writeIfPlain(value))
+        {
+            return;
+        }
+        final Container kind = layout.containerOf(value);
+        if (kind == null)
+        {
+            writeObject(value, layout.formOf(value));
+        }
+        else if (isRecreatedInRoot(value))
+        {
+            writeRecreatedContainer(value, kind);
+        }
+        else if (!kind.isMutable() || begin(value))
+        {
+            writeItems(value, kind, kind);
+        }
+    }
+
+    /** Writes the value of a field whose collection gets its class from the new code. */
+    private void writeRecreated(final Object given)
+    {
+        final Object value = unwrap(given);
+        if (writeIfPlain(value))
+        {
+            return;
+        }
+        final Container kind = isReadOnly(value) ? Container.CUSTOM : layout.containerOf(value);
+        if (kind == null)
+        {
+            writeObject(value, layout.formOf(value));
+        }
+        else
+        {
+            writeRecreatedContainer(value, kind);
+        }
+    }
+
+    /** Shows a value to the observer. If it is null, a leaf or an array, also writes it, and returns true. */
+    private boolean writeIfPlain(final Object value)
+    {
         observer.accept(value);
         final Tag tag = value == null ? Tag.NULL : Values.tagOf(value);
         if (value == null)
@@ -183,18 +245,7 @@ final class GraphWriter implements Input.Chunks
         {
             writeArray(value);
         }
-        else
-        {
-            final Container kind = isRecreated && isReadOnly(value) ? Container.CUSTOM : layout.containerOf(value);
-            if (kind == null)
-            {
-                writeObject(value, layout.formOf(value));
-            }
-            else
-            {
-                writeContainer(value, kind, isRecreated || isRecreatedAtHome(value));
-            }
-        }
+        return tag != null || value.getClass().isArray();
     }
 
     private boolean isReadOnly(final Object value)
@@ -203,9 +254,9 @@ final class GraphWriter implements Input.Chunks
         return form != null && form.source().isUndeclared;
     }
 
-    private boolean isRecreatedAtHome(final Object value)
+    private boolean isRecreatedInRoot(final Object value)
     {
-        final List<Integer> fields = homes.get(value);
+        final List<Integer> fields = rootFields.get(value);
         return fields != null && Container.of(value).isMutable() &&
             fields.stream().anyMatch(field -> root.form.parts().get(field).isRecreated());
     }
@@ -221,10 +272,10 @@ final class GraphWriter implements Input.Chunks
             out.unsigned(number);
             return false;
         }
-        for (final int home : homes.getOrDefault(value, List.of()))
+        for (final int field : rootFields.getOrDefault(value, List.of()))
         {
-            out.code(Tag.HOME);
-            out.unsigned(home);
+            out.code(Tag.ROOT_FIELD);
+            out.unsigned(field);
         }
         return true;
     }
@@ -256,21 +307,24 @@ final class GraphWriter implements Input.Chunks
         }
     }
 
-    private void writeContainer(final Object value, final Container kind, final boolean isRecreated)
+    private void writeRecreatedContainer(final Object value, final Container kind)
     {
-        final Container written = isRecreated && (value instanceof Collection || value instanceof Map) ?
-            Container.ANY : kind;
+        final Container written = value instanceof Collection || value instanceof Map ? Container.ANY : kind;
         // An immutable collection that becomes mutable must not be shared.
-        if (!written.isMutable() ||
-            begin(kind.isMutable() && !(isRecreated && isReadOnly(value)) ? value : new Object()))
+        if (!written.isMutable() || begin(kind.isMutable() && !isReadOnly(value) ? value : new Object()))
         {
-            final Items items = new Items(written != kind && kind.isView() ? Container.CUSTOM : kind, value, layout);
-            out.code(Tag.CONTAINER);
-            out.code(written);
-            out.unsigned(items.count);
-            keysMet += kind.inspectsItems() ? kind.contentsOf(value).size() : 0;
-            push(items.count, index -> items.next());
+            writeItems(value, kind, written);
         }
+    }
+
+    private void writeItems(final Object value, final Container kind, final Container written)
+    {
+        final Items items = new Items(written != kind && kind.isView() ? Container.CUSTOM : kind, value, layout);
+        out.code(Tag.CONTAINER);
+        out.code(written);
+        out.unsigned(items.count);
+        keysMet += kind.inspectsItems() ? kind.contentsOf(value).size() : 0;
+        push(items.count, index -> items.next());
     }
 
     private void writeObject(final Object value, final Layout.Form form)
@@ -330,7 +384,7 @@ final class GraphWriter implements Input.Chunks
                 @Override
                 void writeItem()
                 {
-                    write(parts.get(index), false);
+                    write(parts.get(index));
                 }
 
                 @Override
@@ -428,7 +482,7 @@ final class GraphWriter implements Input.Chunks
             root = this;
             for (int i = 0; i < count; i++)
             {
-                homes.computeIfAbsent(values[i], value -> new ArrayList<>()).add(i);
+                rootFields.computeIfAbsent(values[i], value -> new ArrayList<>()).add(i);
             }
         }
 
@@ -445,17 +499,30 @@ final class GraphWriter implements Input.Chunks
                     out.block(part.field().json().write(value));
                 }
             }
-            else if (!isShallow || form.source().isRecord || Values.isLeaf(value) || value instanceof Record ||
-                mutables.isValueObject(owner) || mutables.isValueObject(value))
+            else if (purpose != Purpose.SORT_KEY || isInSortKey(value))
             {
-                write(value, part.isRecreated());
+                if (part.isRecreated())
+                {
+                    writeRecreated(value);
+                }
+                else
+                {
+                    write(value);
+                }
             }
+        }
+
+        private boolean isInSortKey(final Object value)
+        {
+            return form.source().isRecord || Values.isLeaf(value) || value instanceof Record ||
+                mutables.isValueObject(owner) || mutables.isValueObject(value);
         }
 
         @Override
         void end()
         {
-            if (form.source().isRecord && (mutablesMet == mutablesBefore || !hasIdentity.test(owner)))
+            if (form.source().isRecord &&
+                (mutablesMet == mutablesBefore || (purpose == Purpose.MIGRATION && !mutables.findsIn(owner))))
             {
                 out.unsigned(Tag.UNNUMBERED);
             }

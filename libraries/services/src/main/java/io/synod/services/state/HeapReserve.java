@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Ends a proof before it exhausts the heap. The JVM clears a soft reference before any thread gets an {@link
- * OutOfMemoryError}. That frees the reserve for the other threads, and tells the proof to drop its copy.
+ * Ends the verification of a snapshot before it exhausts the heap. The JVM clears a soft reference before any thread
+ * gets an {@link OutOfMemoryError}. That frees the reserve for the other threads, and makes this drop its copy.
  */
 public final class HeapReserve
 {
@@ -19,7 +19,7 @@ public final class HeapReserve
     private static final int STEPS_PER_FLUSH = 1 << 16;
 
     /** Work that needs much heap, and keeps none of it. */
-    public interface Proof
+    public interface Work
     {
         void run(HeapReserve reserve) throws IOException;
     }
@@ -35,11 +35,11 @@ public final class HeapReserve
         this.maxLength = maxLength;
     }
 
-    public static void during(final Proof proof) throws IOException
+    public static void during(final Work work) throws IOException
     {
         try
         {
-            proof.run(new HeapReserve(Runtime.getRuntime().maxMemory() / SHARES_OF_HEAP));
+            work.run(new HeapReserve(Runtime.getRuntime().maxMemory() / SHARES_OF_HEAP));
         }
         catch (final OutOfMemoryError largerThanTheReserve)
         {

@@ -56,7 +56,8 @@ public final class InitialValues
         final CRC32C hash = new CRC32C();
         try
         {
-            new GraphWriter(instance, single).writeTo(new CheckedOutputStream(OutputStream.nullOutputStream(), hash));
+            GraphWriter.forHash(instance, single)
+                .writeTo(new CheckedOutputStream(OutputStream.nullOutputStream(), hash));
             return Long.toHexString(hash.getValue());
         }
         catch (final IOException reportedByTheFirstSnapshot)

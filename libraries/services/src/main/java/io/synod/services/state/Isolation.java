@@ -80,7 +80,7 @@ public final class Isolation
     {
         try
         {
-            final Comparison comparison = new Comparison(Marks.NONE, true, () -> {});
+            final Comparison comparison = Comparison.ofJson(Marks.NONE, () -> {});
             for (final Field field : Internals.fieldsOf(one.getClass()).toList())
             {
                 if (!Modifier.isStatic(field.getModifiers()))

@@ -13,8 +13,8 @@ import io.synod.services.json.Schema;
 import io.synod.services.types.Rule;
 
 /**
- * What the application has declared about its classes, as far as the proof must know it. A field or class that is
- * missing here is compared in full, so an encoder that overlooks one cannot hide it.
+ * What the application has declared about its classes, as far as a {@link Comparison} must know it. A field or class
+ * that is missing here is compared in full, so an encoder that overlooks one cannot hide it.
  */
 final class Marks
 {
@@ -23,7 +23,7 @@ final class Marks
     /** By class, the fields that newer code has and the active version lacks. */
     final Map<Class<?>, Set<Field>> inactive = new HashMap<>();
 
-    /** These are stored even if they are transient, as release 0.3.0 did for those with {@code JsonProperty}. */
+    /** These are stored even if they are transient, as format 1 stores those with {@code JsonProperty}. */
     final Set<Field> kept = new HashSet<>();
 
     /** These must keep their initial values. */
@@ -40,7 +40,7 @@ final class Marks
     /** Each instance of the service has its own context, which is not state. */
     final Class<?> contextType;
 
-    private final Map<Class<?>, Anatomy> anatomies = new ConcurrentHashMap<>();
+    private final Map<Class<?>, ClassTraits> traits = new ConcurrentHashMap<>();
 
     private Marks()
     {
@@ -78,9 +78,9 @@ final class Marks
         }
     }
 
-    Anatomy anatomyOf(final Object value)
+    ClassTraits traitsOf(final Object value)
     {
-        final Anatomy known = anatomies.get(value.getClass());
-        return known != null ? known : anatomies.computeIfAbsent(value.getClass(), type -> new Anatomy(type, this));
+        final ClassTraits known = traits.get(value.getClass());
+        return known != null ? known : traits.computeIfAbsent(value.getClass(), type -> new ClassTraits(type, this));
     }
 }

@@ -79,7 +79,7 @@ public final class MigrationPlan
 
     private Object convert(final Object value, final Place place) throws IOException
     {
-        final GraphWriter writer = new GraphWriter(value, layout).migrating(from.complete);
+        final GraphWriter writer = GraphWriter.forMigration(value, from.complete, layout);
         return new GraphReader(to, new Input(writer)).migrating().read(place);
     }
 

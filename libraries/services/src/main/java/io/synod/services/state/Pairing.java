@@ -15,6 +15,8 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
+import io.synod.services.state.ClassTraits.Kind;
+
 /** Orders the contents of a restored hash table like those of the live one, without the encoder's order. */
 final class Pairing
 {
@@ -66,9 +68,9 @@ final class Pairing
         {
             return 0;
         }
-        final Anatomy anatomy = marks.anatomyOf(value);
-        long hash = anatomy.isCollection || value.getClass().isArray() ? 0 : value.getClass().getName().hashCode();
-        if (anatomy.isValue)
+        final ClassTraits traits = marks.traitsOf(value);
+        long hash = traits.isCollection() || value.getClass().isArray() ? 0 : value.getClass().getName().hashCode();
+        if (traits.kind == Kind.VALUE)
         {
             hash = (value instanceof Enum<?> constant ? constant.name() : value.toString()).chars().asLongStream()
                 .reduce(hash, Pairing::mix);
@@ -84,7 +86,7 @@ final class Pairing
         }
         else
         {
-            for (final Object part : partsOf(value, anatomy))
+            for (final Object part : partsOf(value, traits))
             {
                 hash = mix(hash, fingerprintOf(part));
             }
@@ -94,20 +96,24 @@ final class Pairing
     }
 
     /** An object with an identity may refer to the whole state, so only the values in its fields count. */
-    private Collection<?> partsOf(final Object value, final Anatomy anatomy)
+    private Collection<?> partsOf(final Object value, final ClassTraits traits)
     {
-        if (anatomy.adapter != null || anatomy.isCollection)
+        if (traits.adapter != null || traits.isCollection())
         {
-            return anatomy.adapter != null ? anatomy.adapter.split(value) : contentsOf(value);
+            return traits.adapter != null ? traits.adapter.split(value) : contentsOf(value);
         }
         if (value.getClass().isArray())
         {
             return IntStream.range(0, Array.getLength(value)).mapToObj(i -> Array.get(value, i)).toList();
         }
-        return anatomy.parts.stream().filter(part -> !part.isOpaque()).map(part -> part.reader().apply(value))
-            .filter(part -> !anatomy.hasIdentity || anatomy.isCustom || part == null ||
-                marks.anatomyOf(part).isValue || marks.anatomyOf(part).isCustom ||
-                !(marks.anatomyOf(part).hasIdentity || marks.anatomyOf(part).isCollection)).toList();
+        return traits.parts.stream().filter(part -> !part.isOpaque()).map(part -> part.reader().apply(value))
+            .filter(part -> !traits.hasIdentity() || traits.isCustom() || part == null || isValue(marks.traitsOf(part)))
+            .toList();
+    }
+
+    private static boolean isValue(final ClassTraits traits)
+    {
+        return traits.kind == Kind.VALUE || traits.isCustom() || !(traits.hasIdentity() || traits.isCollection());
     }
 
     private static long mix(final long hash, final long next)

@@ -104,9 +104,9 @@ public final class PayloadCodec
         out.write(MARK);
         try
         {
-            new GraphWriter(payload, layout).writeTo(out);
+            GraphWriter.forHash(payload, layout).writeTo(out);
             final byte[] bytes = out.toByteArray();
-            new Comparison(layout.marks(), false, () -> {}).check(payload, read(bytes));
+            Comparison.ofGraphs(layout.marks(), () -> {}).check(payload, read(bytes));
             return bytes;
         }
         catch (final IOException ex)

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import io.synod.services.types.Shapes;
 
 /**
- * Asks a class what its contents are, through the methods that it has for Java's serialization. That shows the proof
+ * Asks a class what its contents are, through the methods that it has for Java's serialization. That shows
  * what a library keeps in transient fields, without its caches. Nothing is ever deserialized.
  *
  * @param replacer {@code writeReplace}; null if the writers apply.
@@ -112,7 +112,7 @@ record SerialForm(Method replacer, List<Method> writers)
         @Override
         public void defaultWriteObject()
         {
-            // The proof reads those fields itself.
+            // The comparison reads those fields itself.
         }
 
         @Override

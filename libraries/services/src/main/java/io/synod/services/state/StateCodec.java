@@ -11,8 +11,8 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.services.json.Schema;
 
 /**
- * Writes, reads and proves the fields of a service while one version is active. {@code instances} always returns a new
- * instance of the service's class.
+ * Writes, reads and verifies the fields of a service while one version is active. {@code instances} always returns a
+ * new instance of the service's class.
  */
 public interface StateCodec
 {
@@ -29,7 +29,7 @@ public interface StateCodec
     Object read(InputStream in, Supplier<?> instances) throws IOException;
 
     /**
-     * Returns a snapshot that proves itself: its bytes are restored, and the copy is compared with the state. If they
+     * Returns a snapshot that verifies itself: its bytes are restored, and the copy is compared with the state. If they
      * differ, this method or {@code writeTo} throws.
      *
      * @param onLoaded completes the copy.
@@ -37,6 +37,12 @@ public interface StateCodec
     ReplicatedStateMachine.Snapshot snapshot(Object state, Supplier<?> instances, Consumer<Object> onLoaded)
         throws IOException;
 
-    /** Returns a copy for the next version, in which that version's new fields have their initial values. */
-    Object copy(Object state, Supplier<?> instances, boolean isNextFormat2) throws IOException;
+    /** Returns a copy for the next version in format 2, in which its new fields have their initial values. */
+    Object copy(Object state, Supplier<?> instances) throws IOException;
+
+    /** Likewise, if the next version has format 1. */
+    default Object copyForFormat1(final Object state, final Supplier<?> instances) throws IOException
+    {
+        return copy(state, instances);
+    }
 }

@@ -70,7 +70,7 @@ final class StateScan
         root = source.root();
     }
 
-    /** Leaves out what release 1.0.0 would refuse. */
+    /** Leaves out what an unshaped version cannot store. */
     static Map<String, StoredClass> asUnshaped(final Source source)
     {
         final StateScan scan = new StateScan(source, false);
@@ -98,7 +98,7 @@ final class StateScan
 
     private Shape shapeOf(final Class<?> raw)
     {
-        // Release 1.0.0 stores any collection of the JDK in a field that an annotation hides.
+        // An unshaped version stores any collection of the JDK in a field that an annotation hides.
         final boolean isUnshaped = !usesShapes || (source.fitsUnshaped && Shapes.isOfJdk(raw) &&
             (Collection.class.isAssignableFrom(raw) || Map.class.isAssignableFrom(raw)));
         return isUnshaped ? source.unshaped.apply(raw) : source.shapes.of(raw);
@@ -235,7 +235,7 @@ final class StateScan
         stored.isCreatable = !isRoot;
         stored.prototype = isRoot ? source.instance : stored.isRecord || stored.lacksConstructor() ? null :
             stored.create();
-        // Release 0.3.0 stores a transient field that has JsonProperty.
+        // Format 1 stores a transient field that has JsonProperty.
         final Stream<Field> annotated = Internals.fieldsOf(raw).filter(field -> !field.isSynthetic() &&
             (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == Modifier.TRANSIENT &&
             source.visible.has(stored.name + "." + StateTypes.storedName(field)));

@@ -32,7 +32,7 @@ public final class StateTypes
     /** Null if the service writes its own snapshots. */
     public final Constants constants;
 
-    /** Why no snapshot can be complete, although release 1.0.0 accepts the classes; usually null. */
+    /** Why no snapshot can be complete, although an unshaped version can have the classes; usually null. */
     public final String refusal;
 
     final Map<String, StoredClass> classes;
@@ -118,7 +118,7 @@ public final class StateTypes
         }
     }
 
-    /** Whether release 1.0.0 accepts the classes. */
+    /** Whether an unshaped version can have the classes. */
     public boolean fitsUnshaped()
     {
         return source.fitsUnshaped();

@@ -61,7 +61,7 @@ public final class StaticFields
      */
     private boolean isOwn(final Class<?> type)
     {
-        return types.shapes.origin().hasOwnPackage(type) && !Internals.isOfJdk(type) && !Anatomy.isMessage(type) &&
+        return types.shapes.origin().hasOwnPackage(type) && !Internals.isOfJdk(type) && !ClassTraits.isMessage(type) &&
             (!type.getName().startsWith(SYNOD) || nests.contains(type.getNestHost()));
     }
 
@@ -131,7 +131,7 @@ public final class StaticFields
     private boolean hasOwnFields(final Object value)
     {
         final Class<?> type = value.getClass();
-        return isOwn(type) || types.find(type) != null && !Internals.isOfJdk(type) && !Anatomy.isMessage(type);
+        return isOwn(type) || types.find(type) != null && !Internals.isOfJdk(type) && !ClassTraits.isMessage(type);
     }
 
     private Stream<?> partsOf(final Object value)

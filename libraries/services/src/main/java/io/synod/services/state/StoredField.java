@@ -13,7 +13,7 @@ import io.synod.services.json.CustomJson;
  *
  * @param name     as in snapshots.
  * @param json     null unless the field needs its custom encoding.
- * @param isOpaque whether it cannot be stored. Release 0.3.0 accepted such a field if an annotation hid it from
+ * @param isOpaque whether it cannot be stored. Format 1 accepts such a field if an annotation hides it from
  *                 Jackson. It must keep its initial value.
  */
 record StoredField(String name, Field field, CustomJson json, boolean isOpaque)

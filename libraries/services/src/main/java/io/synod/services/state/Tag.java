@@ -10,7 +10,7 @@ enum Tag
     /** The number of an object that has been met before. */
     REFERENCE,
     /** The index of a field of the root that holds the next value. So a restore finds that field's initializer. */
-    HOME,
+    ROOT_FIELD,
     /** A class's number, at its first use its name and its fields' names, the values, and a record's trailer. */
     OBJECT,
     /** The names of an enum and of its constant. */

@@ -53,12 +53,6 @@ public record Shape(Kind kind, Class<?> type, List<Field> fields, Rule rule, Obj
         return new Shape(Kind.REFUSED, type, List.of(), null, null, refusal);
     }
 
-    /** Returns the error for a refused class. {@code path} names the method or the fields that lead to it. */
-    public IllegalArgumentException refused(final String path)
-    {
-        return new IllegalArgumentException(path + " uses " + type.getName() + refusal);
-    }
-
     /**
      * Creates an instance of a transparent class: a record from its components, and any other for its fields to be
      * set. That runs the constructor without parameters, or else none.

@@ -75,6 +75,12 @@ public final class Shapes
         "kotlin.collections.builders.MapBuilder", "com.google.common.collect.ImmutableList",
         "com.google.common.collect.ImmutableSet", "com.google.common.collect.ImmutableMap");
 
+    /** Who creates the instance that a restore fills. */
+    private enum Creation
+    {
+        BY_FACTORY, BY_SYNOD
+    }
+
     private final Map<Class<?>, Shape> known = new ConcurrentHashMap<>();
     private final Map<Class<?>, Rule> adapters;
     private final Origin origin;
@@ -100,7 +106,7 @@ public final class Shapes
     /** The shape of the class that implements a service. Its factory creates it, so only its fields matter. */
     public Shape ofService(final Class<?> type)
     {
-        return ofFields(type, true);
+        return ofFields(type, Creation.BY_FACTORY);
     }
 
     /** The application's own rules, by the classes that they keep. */
@@ -225,7 +231,7 @@ public final class Shapes
             return Shape.refusing(type, ", which is abstract: use a concrete class, or make it sealed (Kotlin needs " +
                 "jvmTarget 17 for that), or " + ADAPT);
         }
-        return ofFields(type, false);
+        return ofFields(type, Creation.BY_SYNOD);
     }
 
     /** {@code added} are the fields that it adds to a collection of the JDK. */
@@ -244,7 +250,7 @@ public final class Shapes
             Shape.refusing(type, IterationOrder.REFUSAL) : Shape.of(Shape.Kind.COLLECTION, type);
     }
 
-    private Shape ofFields(final Class<?> type, final boolean hasFactory)
+    private Shape ofFields(final Class<?> type, final Creation creation)
     {
         if (hiddenBaseOf(type) != null)
         {
@@ -252,7 +258,7 @@ public final class Shapes
                 ": keep the data in fields of your own, or " + ADAPT);
         }
         final List<Field> fields = fieldsOf(type);
-        final boolean isInitialized = hasFactory || Instances.constructorOf(type) != null;
+        final boolean isInitialized = creation == Creation.BY_FACTORY || Instances.constructorOf(type) != null;
         for (final Field field : fields)
         {
             if (isTransient(field) && serializesItself(type))

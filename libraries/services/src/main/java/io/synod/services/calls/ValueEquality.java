@@ -28,8 +28,12 @@ import io.synod.services.types.Shapes;
 /**
  * Compares a value with what its receiver would get, wherever code other than Synod's rebuilds it. It looks at every
  * field, and at what a collection shows.
+ * <p>
+ * The comparison that verifies snapshots cannot replace this one. It also requires the same classes of collections and
+ * the same shared objects, which a call does not keep. And these verdicts are replicated: they decide whether a command
+ * runs, and on the bytes of its response.
  */
-final class Sameness
+final class ValueEquality
 {
     /** The fields in which the libraries' collections keep a setting other than a comparator. */
     private static final Set<String> SETTINGS = Set.of("defRetValue", "missingValue", "nullValue", "accessOrder");
@@ -57,14 +61,14 @@ final class Sameness
     private final Shapes shapes;
     private int depth;
 
-    private Sameness(final Shapes shapes)
+    private ValueEquality(final Shapes shapes)
     {
         this.shapes = shapes;
     }
 
     static boolean holds(final Shapes shapes, final Object sent, final Object received)
     {
-        return sent == received || new Sameness(shapes).same(sent, received);
+        return sent == received || new ValueEquality(shapes).same(sent, received);
     }
 
     static void require(final Shapes shapes, final Object sent, final Object received) throws CodecException
