@@ -72,6 +72,13 @@
             <artifactId>synod-services</artifactId>
         </dependency>
         <dependency>
+            <!-- Before synod-services is packaged, its classes lack their copy of this. -->
+            <groupId>org.ow2.asm</groupId>
+            <artifactId>asm</artifactId>
+            <version>${asm.version}</version>
+            <scope>runtime</scope>
+        </dependency>
+        <dependency>
             <groupId>io.synod</groupId>
             <artifactId>synod-simulator</artifactId>
         </dependency>

@@ -111,6 +111,13 @@
             <scope>test</scope>
         </dependency>
         <dependency>
+            <!-- Before synod-services is packaged, its classes lack their copy of this. -->
+            <groupId>org.ow2.asm</groupId>
+            <artifactId>asm</artifactId>
+            <version>${asm.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
             <groupId>io.synod</groupId>
             <artifactId>synod-simulator</artifactId>
             <scope>test</scope>

@@ -45,6 +45,13 @@
             <artifactId>synod-services</artifactId>
         </dependency>
         <dependency>
+            <!-- Before synod-services is packaged, its classes lack their copy of this. -->
+            <groupId>org.ow2.asm</groupId>
+            <artifactId>asm</artifactId>
+            <version>${asm.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
             <groupId>io.synod</groupId>
             <artifactId>synod-jdbc</artifactId>
             <version>${project.version}</version>

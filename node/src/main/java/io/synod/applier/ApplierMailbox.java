@@ -51,12 +51,6 @@ public final class ApplierMailbox
         this(reports, replica, new Sleeper(), DEFAULT_LENGTHS, false);
     }
 
-    /** Creates a mailbox with custom ring sizes. With small rings, answers more often have to wait for space. */
-    public ApplierMailbox(final Consumer<Throwable> reports, final Sleeper replica, final Lengths lengths)
-    {
-        this(reports, replica, new Sleeper(), lengths, false);
-    }
-
     /** With {@code isSmall}, the rings start short and grow to their lengths, as for one of many logs. */
     public ApplierMailbox(
         final Consumer<Throwable> reports,

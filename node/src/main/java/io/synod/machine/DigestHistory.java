@@ -77,12 +77,6 @@ public final class DigestHistory
         return samples;
     }
 
-    /** The last sequence that a restored snapshot covers; 0 if all commands were applied here. */
-    public long restoredThrough()
-    {
-        return restoredThrough;
-    }
-
     /** The oldest command whose digest can be known. */
     public long firstSequence()
     {

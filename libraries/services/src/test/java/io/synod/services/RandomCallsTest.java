@@ -94,7 +94,8 @@ class RandomCallsTest
             final String where = "seed " + seed + ", " + TypeScan.nameOf(type.declared());
             final Codecs codecs = Codecs.ofClient(SHAPES);
             final Codec client = codecs.of(type.declared(), where);
-            final Codec member = Codecs.ofMember(SHAPES, new Schema(codecs.types.elements())).of(type.declared(), where);
+            final Codec member =
+                Codecs.ofMember(SHAPES, new Schema(codecs.types.elements())).of(type.declared(), where);
             final Object value = type.values().get();
             final byte[] request = client.toBytes(value);
             final byte[] response = member.toBytes(member.fromBytes(request));

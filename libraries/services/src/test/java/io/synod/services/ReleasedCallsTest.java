@@ -3,6 +3,7 @@ package io.synod.services;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import org.agrona.concurrent.YieldingIdleStrategy;
@@ -20,12 +22,15 @@ import org.junit.jupiter.api.Test;
 
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.services.oldformats.FormatMarks;
 import io.synod.support.Causes;
 import io.synod.testing.LocalCluster;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Release 1.0.0 wrote {@code calls-1.0.0.txt} with {@link Registry#transcript}. */
 class ReleasedCallsTest
@@ -89,6 +94,22 @@ class ReleasedCallsTest
             registry.seen().stream().map(line -> line.split(" BASIC", 2)[0]).toList());
         assertEquals(List.of("null", "null", "pears"), upgraded.events(0).items().stream().map(event -> String.valueOf(
             Host.responsesOf(Registry.class).decodeEvent(event.json(), Registry.Customer.class).password)).toList());
+    }
+
+    @Test
+    void aClientRecognizesTheRefusalOfJacksonsFormByAFieldOrByTheTextOfRelease110()
+    {
+        final byte[] call = AnnotationReader.stubOf(Registry.class)
+            .recordAction(registry -> registry.register(visible("ann"))).jacksonForm();
+        final String refusal = new String(Host.active(Registry.create()).command(call), StandardCharsets.UTF_8);
+        final String text = "a version with a new encoding was activated while the call was sent: retry it";
+        final Predicate<String> isRecognized =
+            response -> FormatMarks.isJacksonFormRefused(response.getBytes(StandardCharsets.UTF_8));
+
+        assertTrue(refusal.contains("\"@inactive\",\"message\":\"" + text + "\""), refusal);
+        assertTrue(isRecognized.test(refusal.replace(text, "another text")));
+        assertTrue(isRecognized.test(refusal.replaceFirst(",\"fields.*", "}")));
+        assertFalse(isRecognized.test(refusal.replace(text, "another text").replaceFirst(",\"fields.*", "}")));
     }
 
     @Test

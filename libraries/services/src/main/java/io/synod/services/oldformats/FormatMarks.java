@@ -57,7 +57,7 @@ public final class FormatMarks
     }
 
     /** Whether a response comes from {@link #refuseJacksonForm}. */
-    static boolean isJacksonFormRefused(final byte[] response)
+    public static boolean isJacksonFormRefused(final byte[] response)
     {
         final PlainJson in = new PlainJson(response, response.length);
         if (!Refusal.INACTIVE.equals(errorOf(in)) || !in.skip(",\"message\":"))

@@ -62,7 +62,7 @@ public final class CodeHash
         return KNOWN.get(implementation);
     }
 
-    static long ofClass(final Class<?> type)
+    private static long ofClass(final Class<?> type)
     {
         try
         {
