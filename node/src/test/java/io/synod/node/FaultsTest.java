@@ -19,6 +19,8 @@ import io.synod.testkit.LongForm;
  * in the build; {@code -Dsynod.long=true} is 200 events in 10 minutes, half of them on five members.
  */
 @Timeout(value = 40, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("long-faults")
+@Tag("jdk25-quick")
 @Tag("slow")
 final class FaultsTest
 {

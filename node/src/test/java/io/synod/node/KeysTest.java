@@ -46,6 +46,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A member with keys, and clients with keys of their own. */
 @Timeout(value = 1, threadMode = Timeout.ThreadMode.SEPARATE_THREAD, unit = TimeUnit.MINUTES)
+@Tag("jdk25-quick")
 @Tag("slow")
 final class KeysTest
 {

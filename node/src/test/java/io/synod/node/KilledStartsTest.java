@@ -23,6 +23,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * the next client do not wait for what they left. Only with {@code -Dsynod.long=true}.
  */
 @Timeout(value = 40, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("long-faults")
 @Tag("slow")
 final class KilledStartsTest
 {

@@ -28,6 +28,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** A client that stands still for longer than its media driver waits. Only with {@code -Dsynod.long=true}. */
 @Timeout(value = 4, threadMode = Timeout.ThreadMode.SEPARATE_THREAD, unit = TimeUnit.MINUTES)
+@Tag("long-node")
 @Tag("slow")
 final class LongPauseTest
 {

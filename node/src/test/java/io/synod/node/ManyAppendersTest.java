@@ -29,6 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Appenders of one client share a connection, and do not notice it. */
 @Timeout(value = 5, threadMode = Timeout.ThreadMode.SEPARATE_THREAD, unit = TimeUnit.MINUTES)
+@Tag("long-node")
 @Tag("once")
 final class ManyAppendersTest
 {

@@ -41,6 +41,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 /**
  * A cluster whose machines are replaced one after the other, while a client appends that was told of the first ones.
  */
+@Tag("jdk25-quick")
 @Tag("slow")
 class MembersComeAndGoTest
 {

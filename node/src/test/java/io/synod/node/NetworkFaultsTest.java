@@ -24,6 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
  * the kernel takes its time, up to 40 s were seen.
  */
 @Timeout(value = 40, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("long-faults")
 @Tag("slow")
 final class NetworkFaultsTest
 {

@@ -11,6 +11,7 @@ import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 
 import org.agrona.CloseHelper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * Data that a release has stored opens whole. The file {@code released/cluster.zip} has the directories of three
  * members whose processes were killed after 3,003 commands, mostly lines of a text.
  */
+@Tag("releases")
 class ReleasedDirectoryTest
 {
     private static final int COMMANDS = 3_003;

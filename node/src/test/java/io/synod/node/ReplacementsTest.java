@@ -23,6 +23,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * meanwhile. Only with {@code -Dsynod.long=true}: 50 replacements, half of them on five members.
  */
 @Timeout(value = 40, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("long-node")
 @Tag("slow")
 final class ReplacementsTest
 {

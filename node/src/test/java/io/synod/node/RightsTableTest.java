@@ -39,6 +39,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 /** Tries every row of {@link RightsTable} at a real member, with clients that do not check their own rights. */
+@Tag("jdk25-quick")
 @Tag("slow")
 final class RightsTableTest
 {

@@ -22,6 +22,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * rate just before. With fewer cores than members the ratio may well be above one, because the others get more CPU.
  */
 @Timeout(value = 30, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("long-timing")
 @Tag("once")
 @Tag("alone")
 @Tag("slow")

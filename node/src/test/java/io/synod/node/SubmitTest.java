@@ -25,6 +25,8 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
  * -Dsynod.long=true} kills fifty leaders.
  */
 @Timeout(value = 15, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("long-node")
+@Tag("jdk25-quick")
 @Tag("slow")
 final class SubmitTest
 {

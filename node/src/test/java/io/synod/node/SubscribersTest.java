@@ -26,6 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Many clients read from one member, and one of them never does: neither the others nor those that append notice. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("long-node")
 @Tag("alone")
 @Tag("slow")
 final class SubscribersTest

@@ -33,6 +33,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Named logs on members in processes of their own, which are killed while logs are created, dropped and moved. */
+@Tag("long-tools")
 @Tag("once")
 @Tag("slow")
 final class LogCommandsTest

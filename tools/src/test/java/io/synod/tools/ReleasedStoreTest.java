@@ -41,6 +41,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * directories of three members with snapshots, after member 1 was replaced. The replacement has recorded the members'
  * addresses, so this test needs their ports, and runs alone.
  */
+@Tag("releases")
 @Tag("alone")
 @Tag("slow")
 @Tag("once")

@@ -33,6 +33,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  * Members are restarted as Kubernetes does it, the last one first: SIGTERM, a new start, and the next one as soon as
  * {@code /readyz} says so. Only with {@code -Dsynod.long=true}.
  */
+@Tag("long-tools")
 @Tag("once")
 @Timeout(value = 10, threadMode = Timeout.ThreadMode.SEPARATE_THREAD, unit = TimeUnit.MINUTES)
 @Tag("slow")

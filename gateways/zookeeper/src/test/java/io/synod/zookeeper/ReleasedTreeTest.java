@@ -56,6 +56,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
  * a backup, key files, and the directories of three members. Their cluster was itself restored from a backup, between
  * the creation of {@code /before} and {@code /after}.
  */
+@Tag("releases")
 @Tag("slow")
 @Tag("once")
 @Timeout(value = 3, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)

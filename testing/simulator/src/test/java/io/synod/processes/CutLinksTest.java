@@ -30,6 +30,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Three members, one of whose links are cut in each test. In long form until Aeron has given up its streams. */
 @Timeout(value = 3, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("long-faults")
 @Tag("once")
 @Tag("slow")
 class CutLinksTest

@@ -17,6 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 /** The simulator must find each bug in conditions and filters. */
+@Tag("mutants-log")
 @Tag("once")
 @Tag("slow")
 class SubjectMutantTest
