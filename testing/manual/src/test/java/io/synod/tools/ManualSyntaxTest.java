@@ -25,7 +25,7 @@ final class ManualSyntaxTest
         return ManualPage.all().stream().flatMap(page -> page.shellBlocks().stream()).flatMap(List::stream).toList();
     }
 
-    private static List<String> errors(
+    static List<String> errors(
         final Stream<Command> commands, final Function<List<String>, Optional<String>> check)
     {
         return commands.flatMap(command -> CommandParsers.invocations(command.text()).stream()
