@@ -95,7 +95,7 @@ public interface ReplicatedStateMachine
 
     /**
      * Called instead of {@link #onTimer} for a timer that an operator has skipped. It must run none of the
-     * application's code, and change nothing that members of release 0.3.0 may replicate.
+     * application's code, and change no other replicated state.
      *
      * @return whether this state machine has removed the timer from its own state.
      */

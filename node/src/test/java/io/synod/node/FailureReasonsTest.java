@@ -25,7 +25,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Failures keep the types that earlier releases had, and carry a reason. */
+/** Failures have the documented types, and carry a reason. */
 final class FailureReasonsTest
 {
     private static final byte[] COMMAND = {1};

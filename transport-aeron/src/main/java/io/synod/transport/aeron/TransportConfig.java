@@ -116,41 +116,6 @@ public record TransportConfig(
         atMost("loopbackMtuLength", loopbackMtuLength, "receiverWindowLength", receiverWindowLength);
     }
 
-    /** Creates a configuration without a secret. */
-    public TransportConfig(
-        final DriverMode driverMode,
-        final String driverDirectory,
-        final int peerTermLength,
-        final int requestTermLength,
-        final int answersTermLength,
-        final int commandsTermLength,
-        final int mtuLength,
-        final int loopbackMtuLength,
-        final int socketBufferLength,
-        final int receiverWindowLength,
-        final String keys)
-    {
-        this(driverMode, driverDirectory, peerTermLength, requestTermLength, answersTermLength, commandsTermLength,
-            mtuLength, loopbackMtuLength, socketBufferLength, receiverWindowLength, keys, "");
-    }
-
-    /** Creates a configuration without credentials. */
-    public TransportConfig(
-        final DriverMode driverMode,
-        final String driverDirectory,
-        final int peerTermLength,
-        final int requestTermLength,
-        final int answersTermLength,
-        final int commandsTermLength,
-        final int mtuLength,
-        final int loopbackMtuLength,
-        final int socketBufferLength,
-        final int receiverWindowLength)
-    {
-        this(driverMode, driverDirectory, peerTermLength, requestTermLength, answersTermLength, commandsTermLength,
-            mtuLength, loopbackMtuLength, socketBufferLength, receiverWindowLength, "", "");
-    }
-
     private static void checkTerm(final String option, final int length)
     {
         if (!BitUtil.isPowerOfTwo(length) || length < LogBufferDescriptor.TERM_MIN_LENGTH ||

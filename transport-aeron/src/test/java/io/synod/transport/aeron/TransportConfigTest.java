@@ -33,7 +33,7 @@ class TransportConfigTest
             .withReceiverWindowLength(1 << 19);
 
         assertEquals(new TransportConfig(DriverMode.SHARED, "d", 1 << 21, 1 << 22, 1 << 23, 1 << 24, 1024, 2048,
-            1 << 20, 1 << 19), changed);
+            1 << 20, 1 << 19, "", ""), changed);
         assertEquals(changed.withDriverMode(DriverMode.EXTERNAL), changed.withExternalDriver("d"));
         assertEquals(2 << 20, TransportConfig.maxFrameLength(config.peerTermLength()));
     }
