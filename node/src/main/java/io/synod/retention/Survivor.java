@@ -86,12 +86,6 @@ public final class Survivor implements AutoCloseable
      * Like {@link #open}, but for a replica that belongs to the node in this process, so the directory may be in use.
      * If the replica is running, the result misses its later changes.
      */
-    public static Survivor openOwn(final Path dataDirectory) throws IOException
-    {
-        return openOwn(dataDirectory, new SystemDisks());
-    }
-
-    /** As {@link #openOwn(Path)}, on the given disks. */
     public static Survivor openOwn(final Path dataDirectory, final Disks disks) throws IOException
     {
         return open(dataDirectory, true, disks);

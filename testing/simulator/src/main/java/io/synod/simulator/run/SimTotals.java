@@ -47,11 +47,6 @@ public final class SimTotals
         return sum.linkChanges();
     }
 
-    public long virtualNs()
-    {
-        return virtualNs;
-    }
-
     /** Formats the totals, the rates per minute, and the ratio of virtual time to real time per core. */
     public String describe(final double seconds, final int threads)
     {
