@@ -380,41 +380,24 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
         return end < part.totalLength() || deliver(assembly, 0, part.totalLength(), part);
     }
 
+    /** The position advances only while commands may be delivered, and so only in the application's polls. */
     private boolean deliver(final DirectBuffer buffer, final int offset, final int length, final CommandsPart part)
     {
-        if (filter != null)
-        {
-            cursor.wrap(buffer, offset, length, part.firstSequence());
-            return deliverMatches(part);
-        }
-        cursor.wrap(buffer, offset, length, part.firstSequence()).skipTo(nextSequence);
-        while (deliveriesLeft > 0 && cursor.next())
-        {
-            cursor.handTo(handler, part.timeNs());
-            nextSequence++;
-            deliveriesLeft--;
-            mark.advance(nextSequence, part.timeNs());
-        }
-        return isDelivered(part);
-    }
-
-    /** The position advances only while commands may be delivered, and so only in the application's polls. */
-    private boolean deliverMatches(final CommandsPart part)
-    {
+        cursor.wrap(buffer, offset, length, part.firstSequence()).select(filter, nextSequence);
         while (deliveriesLeft > 0 && !isDelivered(part))
         {
-            final boolean isMatch = cursor.nextMatch(filter, nextSequence);
+            final boolean isMatch = cursor.nextSelected();
             final long next = isMatch ? cursor.sequence() : part.firstSequence() + part.commandCount();
             skipped += next - nextSequence;
             nextSequence = next;
             if (isMatch)
             {
                 cursor.handTo(handler, part.timeNs());
-                nextSequence = next + 1;
-                deliveriesLeft -= 1;
+                nextSequence++;
+                deliveriesLeft--;
             }
             // A member of 1.1.0 sends skips without a time.
-            if (part.timeNs() != LogPosition.UNKNOWN_TIME)
+            if (isMatch || part.timeNs() != LogPosition.UNKNOWN_TIME)
             {
                 mark.advance(nextSequence, part.timeNs());
             }

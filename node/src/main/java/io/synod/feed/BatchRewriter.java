@@ -43,7 +43,8 @@ final class BatchRewriter
         {
             begin(entry);
             long next = firstSequence;
-            while (commands.nextMatch(filter, fromSequence))
+            commands.select(filter, fromSequence);
+            while (commands.nextSelected())
             {
                 addSkip(commands.sequence() - next);
                 addCommand(commands.subjectLength());

@@ -99,16 +99,12 @@ public final class LocalSubscription extends WaitingSubscription implements Jour
         isDrained = false;
         // A slow reader may never find the log empty, and still maps the segment that it has left.
         reader.releaseTruncated();
-        int handed = filter == null ? 0 : readFiltered(decided, limit);
-        while (filter == null && handed < limit && !use.isClosing() && cursor.read(decided, entry))
+        int handed = 0;
+        scannedBytes = 0;
+        while (handed < limit && scannedBytes < SCAN_BYTES && !use.isClosing() && cursor.read(decided, entry))
         {
-            commands.wrap(entry.buffer(), entry.offset(), entry.length(), entry.firstSequence())
-                .skipTo(cursor.nextSequence());
-            while (handed < limit && !use.isClosing() && commands.next())
-            {
-                handed += deliver(limit - handed);
-                passCommand();
-            }
+            scannedBytes += filter == null ? 0 : ENTRY_COST + entry.length();
+            handed += readEntry(limit - handed);
         }
         if (handed == 0)
         {
@@ -126,38 +122,29 @@ public final class LocalSubscription extends WaitingSubscription implements Jour
         return handed;
     }
 
-    private int readFiltered(final long decided, final int limit)
+    private int readEntry(final int limit)
     {
+        commands.wrap(entry.buffer(), entry.offset(), entry.length(), entry.firstSequence())
+            .select(filter, cursor.nextSequence());
         int handed = 0;
-        scannedBytes = 0;
-        while (handed < limit && scannedBytes < SCAN_BYTES && !use.isClosing() && cursor.read(decided, entry))
+        while (handed < limit && !use.isClosing() && cursor.nextSequence() < entry.nextSequence())
         {
-            scannedBytes += ENTRY_COST + entry.length();
-            commands.wrap(entry.buffer(), entry.offset(), entry.length(), entry.firstSequence());
-            while (handed < limit && !use.isClosing() && cursor.nextSequence() < entry.nextSequence())
+            if (commands.nextSelected())
             {
-                if (commands.nextMatch(filter, cursor.nextSequence()))
-                {
-                    cursor.moveTo(commands.sequence());
-                    commands.handTo(handler, entry.timeNs());
-                    handed++;
-                }
-                passCommand();
+                cursor.moveTo(commands.sequence());
+                handed += deliver(limit - handed);
             }
+            cursor.moveTo(commands.sequence() + 1);
+            mark.advance(commands.sequence() + 1, entry.timeNs());
         }
         return handed;
-    }
-
-    private void passCommand()
-    {
-        cursor.moveTo(commands.sequence() + 1);
-        mark.advance(commands.sequence() + 1, entry.timeNs());
     }
 
     /** Delivers the current command, or up to {@code limit} empty ones, and returns their number. */
     private int deliver(final int limit)
     {
-        if (commands.length() == 0 && commands.subjectLength() == 0 && handler instanceof EmptyRunHandler runs)
+        if (commands.length() == 0 && commands.subjectLength() == 0 && filter == null &&
+            handler instanceof EmptyRunHandler runs)
         {
             final int count = runs.onEmptyRun(commands.sequence(), commands.emptyRun(limit), entry.timeNs());
             commands.passEmpty(count);

@@ -24,6 +24,8 @@ public final class BatchCursor
     private int at;
     /** How many commands after the current one share its header. */
     private int sharing;
+    private SubjectFilter filter;
+    private long fromSequence;
 
     /** Starts before the first command of a batch, which must be well formed. */
     public BatchCursor wrap(final DirectBuffer batch, final int offset, final int length, final long firstSequence)
@@ -42,6 +44,7 @@ public final class BatchCursor
         wrap(null, 0, 0, 0);
         command.wrap(0, 0);
         withSubject = null;
+        filter = null;
     }
 
     public boolean next()
@@ -73,8 +76,24 @@ public final class BatchCursor
         return BatchDescriptor.commandsAt(buffer, header) > 1;
     }
 
-    /** Moves to the next command that is not before a sequence, and passes a filter. The batch may contain skips. */
-    public boolean nextMatch(final SubjectFilter filter, final long fromSequence)
+    /**
+     * Limits {@link #nextSelected} to the commands that are not before a sequence, and pass a filter. Call this after
+     * {@link #wrap}. The filter is null for all commands; otherwise the batch may contain skips.
+     */
+    public BatchCursor select(final SubjectFilter newFilter, final long newFromSequence)
+    {
+        filter = newFilter;
+        fromSequence = newFromSequence;
+        return filter == null ? skipTo(fromSequence) : this;
+    }
+
+    /** Moves to the next selected command. If there is none, {@link #sequence} is the batch's last. */
+    public boolean nextSelected()
+    {
+        return filter == null ? next() : nextMatch();
+    }
+
+    private boolean nextMatch()
     {
         while (next())
         {
@@ -82,7 +101,7 @@ public final class BatchCursor
             {
                 nextSequence += requestId() - 1;
             }
-            else if (sequence() >= fromSequence && matches(filter))
+            else if (sequence() >= fromSequence && matches())
             {
                 return true;
             }
@@ -90,7 +109,7 @@ public final class BatchCursor
         return false;
     }
 
-    private boolean matches(final SubjectFilter filter)
+    private boolean matches()
     {
         return filter.matches(sequence(), buffer, offset() + length(), subjectLength());
     }
