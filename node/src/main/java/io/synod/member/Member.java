@@ -138,7 +138,7 @@ public final class Member implements AutoCloseable
 
     JournalEntries entries(final JournalReader reader)
     {
-        return new JournalEntries(reader, () -> metrics.get(Metric.FIRST_SEQUENCE), false);
+        return new JournalEntries(reader, () -> metrics.get(Metric.FIRST_SEQUENCE));
     }
 
     /**

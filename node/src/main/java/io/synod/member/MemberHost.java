@@ -243,8 +243,7 @@ public final class MemberHost
     /** Returns a journal reader for {@link #newApplier}. */
     public JournalEntries newReader()
     {
-        return new JournalEntries(
-            member.journal().newReader(), () -> member.metrics().get(Metric.FIRST_SEQUENCE), true);
+        return member.entries(member.journal().newReader()).forMachine();
     }
 
     /**

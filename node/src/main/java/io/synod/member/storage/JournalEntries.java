@@ -17,6 +17,17 @@ import io.synod.protocol.Entry;
 public record JournalEntries(JournalReader journal, LongSupplier firstSequence, boolean isForMachine)
     implements EntryReader
 {
+    /** Creates a reader for subscriptions and backups. */
+    public JournalEntries(final JournalReader journal, final LongSupplier firstSequence)
+    {
+        this(journal, firstSequence, false);
+    }
+
+    public JournalEntries forMachine()
+    {
+        return new JournalEntries(journal, firstSequence, true);
+    }
+
     @Override
     public boolean read(final long slot, final Entry into)
     {

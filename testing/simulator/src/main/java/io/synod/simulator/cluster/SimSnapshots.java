@@ -104,7 +104,7 @@ public final class SimSnapshots extends SimPart
         final JournalEntries log = parts.host.newReader();
         try (JournalReader reader = log.journal();
             BackupSender sender = parts.host.member().snapshots().newBackupSender(
-            new JournalEntries(reader, log.firstSequence(), false), parts.host.machine() != null))
+            new JournalEntries(reader, log.firstSequence()), parts.host.machine() != null))
         {
             sender.start(1, (backupId, position, refusal, buffer, offset, partLength) ->
             {
