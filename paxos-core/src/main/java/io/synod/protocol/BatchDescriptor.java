@@ -138,7 +138,7 @@ public final class BatchDescriptor
         buffer.putByte(offset + SUBSTITUTION_OFFSET, (byte)cause);
     }
 
-    /** Whether an entry may have commands with subjects. Releases before 1.1.0 cannot read those. */
+    /** Whether an entry may have commands with subjects. */
     public static boolean hasSubjects(final Entry entry)
     {
         return entry.kind() == EntryKind.BATCH && entry.length() >= HEADER_LENGTH &&

@@ -35,10 +35,7 @@ public final class EntryKind
 
     /** Activates a version of a state machine; see {@link VersionDescriptor}. */
     public static final byte VERSION = 8;
-    /**
-     * Uses up the requests of a conditional append that has failed; see {@link Rejection}. Releases before 1.1.0 reject
-     * this kind of entry.
-     */
+    /** Uses up the requests of a conditional append that has failed; see {@link Rejection}. */
     public static final byte REJECTION = 9;
 
     private EntryKind()

@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Tag;
@@ -131,38 +130,5 @@ class SubjectCommandsTest
     private String[] withNamedLogs(final int id, final String name)
     {
         return Stream.concat(Stream.of(node(id, name)), Stream.of("--set", "namedLogs=true")).toArray(String[]::new);
-    }
-
-    @Test
-    void theLastReleaseGivesAnErrorOrTheRightResult() throws IOException, InterruptedException
-    {
-        assumeTrue(Boolean.getBoolean("synod.long"), "builds a release: only with -Dsynod.long=true");
-        final String jar = ReleasedBuild.jarOf("1.0.0", directory);
-        addresses = String.join(",", Processes.addresses(2));
-        try (Processes processes = new Processes(directory))
-        {
-            processes.start("member0", null, node(0, "data0"));
-            Process second = processes.startWith(jar, "member1", node(1, "data1"));
-            check(append("plain"), 0, "1 appended");
-            check(append("early", "--subject", "a"), 1, "need release 1.1.0 on all members");
-            // Each subscription picks a member at random.
-            IntStream.range(0, 8).forEach(turn -> assertEquals(List.of(), tail("*")));
-
-            second.destroy();
-            processes.awaitExit(second, "member1");
-            second = processes.start("member1", null, node(1, "data1"));
-            check(append("tagged", "--subject", "a.subject.of.some.length"), 0, "1 appended");
-            check(append("last"), 0, "1 appended");
-            assertEquals(0, processes.awaitExit(processes.startWith(jar, "tail", with("tail")), "tail"));
-            assertEquals(List.of("1 plain", "2 tagged", "3 last"), linesOf(processes.log("tail")));
-            assertNotEquals(
-                0, processes.awaitExit(processes.startWith(jar, "copy", with("backup", path("b"))), "copy"));
-            assertTrue(processes.log("copy").contains("has format 4"), processes.log("copy"));
-
-            second.destroy();
-            processes.awaitExit(second, "member1");
-            assertNotEquals(0, processes.awaitExit(processes.startWith(jar, "back", node(1, "data1")), "back"));
-            assertTrue(processes.log("back").contains("format"), processes.log("back"));
-        }
     }
 }
