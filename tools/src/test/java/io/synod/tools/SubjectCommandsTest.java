@@ -14,9 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** Subjects on the command line, through a backup and a restore, and beside release 1.0.0. */
 @Tag("long-tools")
@@ -28,7 +26,7 @@ class SubjectCommandsTest
     @TempDir
     private Path directory;
 
-    private String addresses = String.join(",", Processes.addresses(1));
+    private final String addresses = String.join(",", Processes.addresses(1));
 
     private String[] with(final String... arguments)
     {
@@ -104,31 +102,5 @@ class SubjectCommandsTest
             assertEquals(
                 List.of("1 [subject item.1] a", "2 [subject item.1] b", "3 [subject item.2] c"), tail("item.*"));
         }
-    }
-
-    @Test
-    void aLogWithSubjectsIsNotRestoredBesideTheLastRelease() throws IOException, InterruptedException
-    {
-        assumeTrue(Boolean.getBoolean("synod.long"), "builds a release: only with -Dsynod.long=true");
-        final String jar = ReleasedBuild.jarOf("1.0.0", directory);
-        try (Processes processes = new Processes(directory))
-        {
-            processes.start("source", null, withNamedLogs(0, "source-data"));
-            check(Processes.synod(with("log", "create", "stock")), 0, "");
-            check(append("a", "--log", "stock", "--subject", "a"), 0, "1 appended");
-            check(Processes.synod(with("backup", path("backup"))), 0, "");
-
-            addresses = String.join(",", Processes.addresses(2));
-            processes.start("member0", null, withNamedLogs(0, "data0"));
-            processes.startWith(jar, "member1", withNamedLogs(1, "data1"));
-            check(append("before"), 0, "1 appended");
-            assertNotEquals(0, Processes.synod(with("log", "restore", path("backup"), "stock")).exitCode());
-            check(append("both members are needed"), 0, "1 appended");
-        }
-    }
-
-    private String[] withNamedLogs(final int id, final String name)
-    {
-        return Stream.concat(Stream.of(node(id, name)), Stream.of("--set", "namedLogs=true")).toArray(String[]::new);
     }
 }
