@@ -7,7 +7,6 @@ import org.agrona.collections.LongLongConsumer;
 import io.synod.AckHandler;
 import io.synod.AnswerHandler;
 import io.synod.Appender;
-import io.synod.annotation.Internal;
 import io.synod.protocol.CommandList;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Rejection;
@@ -24,7 +23,6 @@ import io.synod.transport.upgrade.PreviousClientSchema;
  * responses to the {@link PendingCommands}, the {@link QueryCore} and the {@link AdminRequests}. Single-threaded, with
  * no sockets and no clock.
  */
-@Internal
 public final class ClientCore extends MemberCore
 {
     /** For a connection that has no commands, or that is closing and has reported them. */

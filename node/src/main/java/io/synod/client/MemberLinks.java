@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client;
 
-import io.synod.annotation.Internal;
 import io.synod.transport.client.ClusterMembers;
 import io.synod.transport.client.RequestOutbox;
 
 /** The connections from a client to the members. */
-@Internal
 public interface MemberLinks
 {
     /** Returns the ids of the members. The same array is returned until the membership changes. */

@@ -6,7 +6,6 @@ import java.util.Arrays;
 import org.agrona.collections.ArrayUtil;
 
 import io.synod.Appender;
-import io.synod.annotation.Internal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.client.ClientVersions;
@@ -19,7 +18,6 @@ import io.synod.transport.client.Refusals;
  * A client's view of the members: which of them serve it, and which one leads. The client stays connected to all of
  * them, so that a new leader can notify it immediately. Single-threaded, with no sockets and no clock.
  */
-@Internal
 public final class Members
 {
     public static final int NOBODY = -1;

@@ -7,7 +7,6 @@ import org.agrona.ExpandableDirectByteBuffer;
 import io.synod.CommandHandler;
 import io.synod.LogPosition;
 import io.synod.ReadMark;
-import io.synod.annotation.Internal;
 import io.synod.protocol.MemberSet;
 import io.synod.support.SubjectFilter;
 import io.synod.transport.client.BatchCursor;
@@ -21,7 +20,6 @@ import io.synod.transport.client.SubscriptionCredit;
  * next command, the subscription continues at the same position on another member. Each Subscribe message starts a new
  * <i>attempt</i>, which has a new id. Single-threaded, with no sockets and no clock.
  */
-@Internal
 public final class SubscriberCore extends MemberCore implements CommandsInbox
 {
     /** How long members get to repair the next command before {@link #isDamaged} reports it. */

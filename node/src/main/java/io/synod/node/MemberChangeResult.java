@@ -52,12 +52,6 @@ public enum MemberChangeResult
         this.code = code;
     }
 
-    /** Returns the corresponding {@link Proposal} code, or 0 for {@link #DONE}. */
-    long code()
-    {
-        return code;
-    }
-
     static MemberChangeResult of(final long code)
     {
         for (final MemberChangeResult result : values())

@@ -19,7 +19,7 @@ import io.synod.annotation.Internal;
 import io.synod.process.MetricsFile;
 
 /**
- * The counters and errors of a running or stopped node on this machine, copied from its {@link NodeFile}.
+ * The counters and errors of a running or stopped node on this machine, copied from its file {@code node.dat}.
  *
  * @param memberId the member's id.
  * @param pid      the node's process id.

@@ -289,16 +289,6 @@ public final class SynodNode extends MainLog
         return process.member().life();
     }
 
-    /**
-     * Returns the last slot that was in the journal when this member began to participate.
-     *
-     * @return 0 if the journal was empty or has not been read yet.
-     */
-    public long slotsAtStart()
-    {
-        return process.slotsAtStart();
-    }
-
     /** Returns the last sequence that this member knows to be decided, or 0 if there is none. */
     public long decidedSequence()
     {

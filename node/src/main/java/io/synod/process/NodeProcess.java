@@ -258,12 +258,6 @@ public final class NodeProcess implements AutoCloseable
         runners.add(new FaultStop(agent, idleStrategy, faults::onError, () -> faults.fault() != null).newRunner());
     }
 
-    /** As {@link #start(ProcessConfig, ReplicatedStateMachine, ReplicatedStateMachine)}, without a spare instance. */
-    public static NodeProcess start(final ProcessConfig config, final ReplicatedStateMachine machine)
-    {
-        return start(config, machine, null);
-    }
-
     /**
      * Opens all resources of a node and starts its threads. If anything fails, all that is open is closed again. The
      * state machine may be null, and so may its spare instance for a {@link TrialRestore}.
@@ -479,12 +473,6 @@ public final class NodeProcess implements AutoCloseable
     public long stalledNs()
     {
         return stalls.stalledNs();
-    }
-
-    /** The journal's last slot when the member began to participate; 0 if it was empty or has not been read yet. */
-    public long slotsAtStart()
-    {
-        return duty.slotsAtStart();
     }
 
     /**

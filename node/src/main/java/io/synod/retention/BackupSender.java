@@ -8,7 +8,6 @@ import java.util.function.LongSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
-import io.synod.annotation.Internal;
 import io.synod.backup.BackupHead;
 import io.synod.backup.BackupSource;
 import io.synod.backup.SkippedLines;
@@ -23,7 +22,6 @@ import io.synod.transport.client.Refusals;
  * Sends backups of a member's log to clients. It serves one client at a time, because a running backup delays
  * truncation. Runs on a thread that may block on the disk. Each call does a bounded amount of work.
  */
-@Internal
 public final class BackupSender implements AutoCloseable
 {
     private static final int PARTS_PER_TURN = 8;

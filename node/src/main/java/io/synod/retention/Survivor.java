@@ -11,7 +11,6 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.CommandHandler;
 import io.synod.ReplicatedStateMachine;
-import io.synod.annotation.Internal;
 import io.synod.backup.BackupHead;
 import io.synod.backup.BackupSource;
 import io.synod.backup.BackupWriter;
@@ -43,7 +42,6 @@ import io.synod.transport.client.BatchCursor;
  * backup, from which a new cluster can be restored. It includes accepted entries that the member did not know to be
  * decided, because they may have been acknowledged. The directory is not modified, and its member must not be running.
  */
-@Internal
 public final class Survivor implements AutoCloseable
 {
     private static final int PIECE_LENGTH = 1 << 16;

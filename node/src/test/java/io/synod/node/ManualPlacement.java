@@ -79,7 +79,7 @@ final class ManualPlacement implements AutoCloseable
             TestCluster.steady(Setups.of(id, members, directory.resolve("member" + id)))
                 .with(NodeOptions.SEGMENT_LENGTH, 4 << 20).with(NodeOptions.DURABILITY, Durability.WRITTEN))
                     .with(NodeOptions.NAMED_LOGS, true);
-            nodes[id] = NodeProcess.start(OptionViews.process(setup), null);
+            nodes[id] = NodeProcess.start(OptionViews.process(setup), null, null);
             nodes[id].replicaManager().start(log -> log.plan().options().machine().isEmpty() ? null : new Counter());
         }
     }

@@ -7,9 +7,9 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-import org.agrona.CloseHelper;
 import org.agrona.concurrent.status.CountersReader;
 
+import io.synod.process.MetricsFile;
 import io.synod.testkit.JavaProcess;
 
 /** A member's process, with its output and its counters. Its errors go to this process's. */
@@ -18,7 +18,6 @@ final class MemberProcess extends JavaProcess
     private final Path directory;
     private BufferedReader lines;
     private boolean isSeated;
-    private NodeFile file;
     private CountersReader counters;
 
     MemberProcess(final Path directory)
@@ -64,7 +63,7 @@ final class MemberProcess extends JavaProcess
         {
             if (counters == null)
             {
-                file = NodeFile.open(directory);
+                final MetricsFile file = MetricsFile.open(directory);
                 counters = new CountersReader(file.countersMetadata(), file.countersValues());
             }
         }
@@ -85,8 +84,6 @@ final class MemberProcess extends JavaProcess
 
     void closeCounters()
     {
-        CloseHelper.close(file);
-        file = null;
         counters = null;
     }
 }

@@ -69,7 +69,7 @@ final class ReplicaManagerTest
     private void start(final int id)
     {
         final NodeSetup setup = config(id).with(NodeOptions.NAMED_LOGS, true);
-        nodes[id] = NodeProcess.start(OptionViews.process(setup), null);
+        nodes[id] = NodeProcess.start(OptionViews.process(setup), null, null);
         nodes[id].replicaManager().start(log -> log.plan().options().machine().isEmpty() ? null : (command, reply) ->
         {
             if (command.buffer().getLong(command.offset()) == POISON)

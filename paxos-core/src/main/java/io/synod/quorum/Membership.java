@@ -34,16 +34,6 @@ public record Membership(int epoch, long voters, long learners, Quorum quorum)
     }
 
     /**
-     * Returns the set that contains one member, like {@link MemberSet#of}.
-     *
-     * @param memberId from 0 to {@link io.synod.protocol.Ballot#MAX_MEMBER_ID}.
-     */
-    public static long bit(final int memberId)
-    {
-        return MemberSet.of(memberId);
-    }
-
-    /**
      * Returns a membership with epoch 1, majority quorums, no learners, and voters numbered from 0.
      *
      * @param memberCount from 1 to 64.
