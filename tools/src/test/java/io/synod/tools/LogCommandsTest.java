@@ -160,7 +160,7 @@ final class LogCommandsTest
             synod(0, "append --log short --quiet --file " + lines);
             return synod(0, "tail --log short --from first --limit 1").contains("truncated");
         });
-        assertHolds(synod(1, "tail --log short"), "or --from first");
+        assertHolds(synod(1, "tail --log short"), "use --from ");
         assertHolds(synod(0, "tail --log orders"), "pear");
         synod(0, "log drop short");
     }

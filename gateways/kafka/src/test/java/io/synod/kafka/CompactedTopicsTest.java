@@ -7,6 +7,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -33,11 +34,14 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -269,6 +273,35 @@ class CompactedTopicsTest
     {
         assertEquals(List.of("b=1"), consume(ConsumerOptions.group("new"), 1));
         assertEquals(List.of("c=2", "d=1"), consume(ConsumerOptions.group("new"), 2));
+    }
+
+    @Test
+    void aPackedBatchIsReadAndCompactedLikeAnyOther() throws Exception
+    {
+        final int count = 100_000;
+        create("packed", Map.of("cleanup.policy", "compact"));
+        final Topic packed = topics.open("packed").get();
+        final SimpleRecord[] records = new SimpleRecord[count];
+        Arrays.setAll(records, index -> new SimpleRecord(EPOCH_MS, new byte[]{(byte)('a' + index % 2)}, new byte[0]));
+        assertEquals(0, Wire.produce(cluster.raw(0), "packed",
+            MemoryRecords.withRecords(Compression.gzip().build(), records)).errorCode());
+        assertEquals(count, sequencesOf(packed, count).size());
+
+        topics.alter("packed", options -> Topics.withCompaction(options, EAGER)).get();
+
+        KafkaCluster.await("the compaction", () -> sequencesOf(packed, count).equals(List.of(count - 1L, (long)count)));
+    }
+
+    private static List<Long> sequencesOf(final Topic topic, final long last) throws Exception
+    {
+        final List<Long> sequences = new ArrayList<>();
+        try (TopicConsumer all =
+            topic.consumer(ConsumerOptions.noGroup(), Codec.bytes(), record -> sequences.add(record.sequence())))
+        {
+            KafkaCluster.await("the last record", () -> all.poll(Integer.MAX_VALUE, Duration.ofMillis(100)) > 0 &&
+                sequences.get(sequences.size() - 1) == last);
+        }
+        return sequences;
     }
 
     @Test

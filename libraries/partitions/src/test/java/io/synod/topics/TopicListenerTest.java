@@ -515,7 +515,8 @@ class TopicListenerTest
         final long end = topic.partitionLog(0).endSequence().get();
         assertTrue(logOf(() -> firstRecordOf(topic)).contains("starts without commands 1 to "));
         for (final ConsumerOptions all :
-            List.of(ConsumerOptions.noGroup(), ConsumerOptions.group("all").withStart(Start.beginning())))
+            List.of(ConsumerOptions.noGroup(), ConsumerOptions.group("all").withStart(Start.beginning()),
+                ConsumerOptions.noGroup().withStart(Start.time(Instant.EPOCH))))
         {
             try (TopicConsumer consumer = topic.consumer(all, Codec.utf8(), this::handle))
             {

@@ -228,7 +228,7 @@ final class TailRun
     private int reportGap(final LogTruncatedException gap)
     {
         complaints.accept("command " + gap.wantedSequence() + " is no longer in the log, which begins with " +
-            gap.firstSequence() + ": use --from " + gap.firstSequence() + ", or --from first");
+            gap.firstSequence() + ": use --from " + gap.firstSequence());
         return Exit.FINDING;
     }
 

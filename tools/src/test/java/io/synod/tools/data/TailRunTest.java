@@ -46,6 +46,10 @@ final class TailRunTest
         @Override
         public Subscription subscribe(final Start start, final CommandHandler handler)
         {
+            if (start.kind() == Start.Kind.SEQUENCE)
+            {
+                return subscribe(start.sequence(), handler);
+            }
             lookups.acquireUninterruptibly();
             return subscribe(1, handler);
         }
