@@ -106,6 +106,8 @@
         <field name="nonce" id="1" type="int64" description="Comes back in the answer"/>
         <field name="nextSequence" id="2" type="Sequence" description="The next that it needs; none removes the name"/>
         <field name="filterId" id="4" type="int64" sinceVersion="7" description="Of the reader's filter, which the name keeps; 0 if no reader asks"/>
+        <field name="readerId" id="5" type="int64" sinceVersion="7" description="Random; 0 if no reader asks"/>
+        <field name="isNewReader" id="6" type="int64" sinceVersion="7" description="Not 0 if the reader takes the name from any earlier one"/>
         <data name="name" id="3" type="body" description="1 to 64 printable ASCII characters without blanks"/>
     </sbe:message>
 

@@ -4,7 +4,7 @@ package io.synod.client;
 import io.synod.annotation.Internal;
 import io.synod.client.AdminRequests.Positioned;
 import io.synod.protocol.Proposal;
-import io.synod.session.SavedPositions;
+import io.synod.session.NameReader;
 import io.synod.transport.client.SavedPosition;
 
 /**
@@ -18,21 +18,21 @@ public final class PositionSaver
     public static final long REMOVE = 0;
 
     private final ClientCore core;
-    private final long filterId;
+    private NameReader reader;
     private SavedPosition saved;
     private long refusal;
 
     /** Creates a saver that states no filter. Its requests replace any other request of {@link ClientCore#admin}. */
     public PositionSaver(final ClientCore core)
     {
-        this(core, SavedPositions.ANY_FILTER);
+        this(core, NameReader.NONE);
     }
 
-    /** Creates the saver of a reader. The leader refuses its positions if the name has another filter. */
-    public PositionSaver(final ClientCore core, final long filterId)
+    /** Creates the saver of a reader. The leader refuses its positions if the name has another filter or reader. */
+    public PositionSaver(final ClientCore core, final NameReader reader)
     {
         this.core = core;
-        this.filterId = filterId;
+        this.reader = reader;
     }
 
     /** Saves the next sequence that a subscription needs, replacing any position that is not yet saved. */
@@ -40,7 +40,7 @@ public final class PositionSaver
     {
         refusal = 0;
         core.admin().ask(AdminRequests.LEADER, core.times.retryIntervalNs(),
-            (leader, nonce) -> isWaiting() && leader.sendSavePosition(nonce, name, nextSequence, filterId),
+            (leader, nonce) -> isWaiting() && leader.sendSavePosition(nonce, name, nextSequence, reader),
             Positioned.class, this::onReply);
     }
 
@@ -59,10 +59,11 @@ public final class PositionSaver
         if (refusal == 0)
         {
             saved = reply.position();
+            reader = reader.isNew() ? reader.established() : reader;
         }
         // These results end the request. Any other is retried: a full journal, for example, may have space later.
         return refusal == 0 || refusal == Proposal.SUBSCRIPTION_LIMIT || refusal == Proposal.NOT_OWNER ||
-            refusal == Proposal.OTHER_FILTER;
+            refusal == Proposal.OTHER_FILTER || refusal == Proposal.OTHER_READER;
     }
 
     /** Whether a position is waiting to be saved. None is saved once the cluster has been replaced. */

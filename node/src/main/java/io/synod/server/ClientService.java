@@ -14,6 +14,7 @@ import io.synod.protocol.Role;
 import io.synod.replica.Replica;
 import io.synod.server.PendingProposal.Kind;
 import io.synod.session.Claimant;
+import io.synod.session.NameReader;
 import io.synod.session.ProducerClaim;
 import io.synod.support.SubjectFilter;
 import io.synod.transport.client.Alarm;
@@ -254,13 +255,13 @@ public final class ClientService implements RunInbox, DeniedAppends
 
     @Override
     public void onSavePosition(
-        final long connectionId, final long nonce, final String name, final long nextSequence, final long filterId)
+        final long connectionId, final long nonce, final String name, final long nextSequence, final NameReader reader)
     {
         final Connection connection = connections.served(connectionId);
         if (connection != null)
         {
             final Claimant claimant = services.claimant();
-            requestPosition(connection, nonce, name, () -> positions.propose(name, nextSequence, filterId, claimant));
+            requestPosition(connection, nonce, name, () -> positions.propose(name, nextSequence, reader, claimant));
         }
     }
 

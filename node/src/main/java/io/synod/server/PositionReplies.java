@@ -7,6 +7,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.protocol.Proposal;
 import io.synod.replica.Replica;
 import io.synod.session.Claimant;
+import io.synod.session.NameReader;
 import io.synod.session.SavedPositions;
 import io.synod.transport.client.SavedPosition;
 
@@ -16,11 +17,15 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 record PositionReplies(Replica replica, MemberServices services)
 {
     /** Proposes a position. Returns the slot of the entry, or a code of {@link Proposal}. */
-    long propose(final String name, final long nextSequence, final long filterId, final Claimant claimant)
+    long propose(final String name, final long nextSequence, final NameReader reader, final Claimant claimant)
     {
         final DirectBuffer nameBytes = bytes(name);
-        return audited(name, claimant,
-            replica.savePosition(nameBytes, 0, nameBytes.capacity(), nextSequence, filterId, claimant));
+        // A leader of 1.1.0 would let a new reader start without recording it, and the next leader would refuse that.
+        final int i = replica.positions().find(nameBytes, 0, name.length());
+        final boolean isFenced = reader.id() != NameReader.NO_ID && (services.allowsRefusals() ||
+            i != SavedPositions.NOT_FOUND && replica.positions().readerId(i) != NameReader.NO_ID);
+        return audited(name, claimant, replica.savePosition(
+            nameBytes, 0, nameBytes.capacity(), nextSequence, isFenced ? reader : reader.withoutId(), claimant));
     }
 
     /** As {@link #propose}, for a start that the log has not reached. */

@@ -11,6 +11,7 @@ import org.agrona.DirectBuffer;
 import io.synod.Caller;
 import io.synod.protocol.AppendRequest;
 import io.synod.protocol.SubscriptionDescriptor;
+import io.synod.session.NameReader;
 import io.synod.session.ProducerClaim;
 import io.synod.support.SubjectFilter;
 import io.synod.transport.client.BackupKind;
@@ -377,13 +378,13 @@ public final class RightsCheck implements RunInbox
 
     @Override
     public void onSavePosition(
-        final long connectionId, final long nonce, final String name, final long nextSequence, final long filterId)
+        final long connectionId, final long nonce, final String name, final long nextSequence, final NameReader reader)
     {
         final boolean isRemoval = nextSequence == SubscriptionDescriptor.REMOVED;
         if (begin(connectionId) && (isRemoval && scope.allows(sender.party(), Right.ADMINISTER) ?
             mayAdminister("subscription '" + name + "' removed") : mayReadLog()))
         {
-            next.onSavePosition(connectionId, nonce, name, nextSequence, filterId);
+            next.onSavePosition(connectionId, nonce, name, nextSequence, reader);
         }
     }
 

@@ -9,6 +9,7 @@ import org.agrona.DirectBuffer;
 
 import io.synod.protocol.AppendRequest;
 import io.synod.protocol.CommandList;
+import io.synod.session.NameReader;
 import io.synod.session.ProducerClaim;
 import io.synod.support.SubjectFilter;
 import io.synod.transport.client.BackupKind;
@@ -265,7 +266,7 @@ final class Said implements MemberLinks
 
         @Override
         public boolean sendSavePosition(
-            final long nonce, final String name, final long nextSequence, final long filterId)
+            final long nonce, final String name, final long nextSequence, final NameReader reader)
         {
             return say("save " + name + " " + nextSequence);
         }

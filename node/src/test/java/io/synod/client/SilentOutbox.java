@@ -4,6 +4,7 @@ package io.synod.client;
 import org.agrona.DirectBuffer;
 
 import io.synod.protocol.AppendRequest;
+import io.synod.session.NameReader;
 import io.synod.session.ProducerClaim;
 import io.synod.support.SubjectFilter;
 import io.synod.transport.client.BackupKind;
@@ -119,7 +120,8 @@ class SilentOutbox implements RequestOutbox
     }
 
     @Override
-    public boolean sendSavePosition(final long nonce, final String name, final long nextSequence, final long filterId)
+    public boolean sendSavePosition(
+        final long nonce, final String name, final long nextSequence, final NameReader reader)
     {
         return true;
     }

@@ -20,6 +20,8 @@ import io.synod.LogTruncatedException;
 import io.synod.OrderedLog;
 import io.synod.Start;
 import io.synod.Subscription;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
 import io.synod.retention.RetentionConfig;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -94,6 +96,25 @@ final class NamedSubscriptionTest
     static SynodClient patientClient(final TestCluster cluster)
     {
         return SynodClient.builder(cluster.members()).option("times.retryInterval", "5s").connect();
+    }
+
+    @Test
+    void aNewReaderTakesTheNameAtOnceAndTheEarlierOneFails() throws Exception
+    {
+        try (TestCluster cluster = new TestCluster(directory, 1, null);
+            Subscription earlier = cluster.node(0).subscribe(NAME, Start.beginning(), handler))
+        {
+            append(cluster.node(0), 10, 8);
+            pollThrough(earlier, 3);
+            assertTrue(save(earlier));
+            assertEquals(range(4, 5), readThrough(cluster.node(0), 5));
+
+            final SynodException fenced = assertThrows(SynodException.class, () -> pollThrough(earlier, 11));
+
+            assertEquals(Reason.REJECTED, fenced.reason());
+            assertThrows(SynodException.class, () -> earlier.poll(1));
+            assertEquals(range(6, 10), readThrough(cluster.node(0), 10));
+        }
     }
 
     @Test

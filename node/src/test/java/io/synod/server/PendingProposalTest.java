@@ -13,6 +13,7 @@ import io.synod.protocol.Proposal;
 import io.synod.quorum.Membership;
 import io.synod.replica.Replica;
 import io.synod.replica.ReplicaConfig;
+import io.synod.session.NameReader;
 import io.synod.testkit.DirectCluster;
 import io.synod.transport.client.ClientVersions;
 import io.synod.transport.client.MemberChange;
@@ -83,7 +84,7 @@ final class PendingProposalTest
 
     private void save(final long nonce, final String name, final long nextSequence)
     {
-        service.onSavePosition(CLIENT, nonce, name, nextSequence, 0);
+        service.onSavePosition(CLIENT, nonce, name, nextSequence, NameReader.NONE);
         pass();
     }
 

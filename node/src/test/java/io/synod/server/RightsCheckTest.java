@@ -20,6 +20,7 @@ import io.synod.Append;
 import io.synod.client.TaggedCommands;
 import io.synod.protocol.AppendRequest;
 import io.synod.protocol.CommandList;
+import io.synod.session.NameReader;
 import io.synod.session.ProducerClaim;
 import io.synod.support.SubjectFilter;
 import io.synod.transport.MachineStep;
@@ -212,7 +213,7 @@ final class RightsCheckTest
         assertFalse(log.mayReadLog(party));
         assertFalse(Sender.of(party).claimant(log).isAdministrator());
         passed.clear();
-        checked.onSavePosition(1, 1, "other", 0, 0);
+        checked.onSavePosition(1, 1, "other", 0, NameReader.NONE);
         assertEquals(List.of(), passed);
     }
 
@@ -452,11 +453,11 @@ final class RightsCheckTest
     void removingASubscriptionIsAdministrationUnlessTheClientMayOwnIt()
     {
         party = Party.client("writer", EnumSet.of(Right.APPEND));
-        checked.onSavePosition(1, 1, "billing", 0, 0);
+        checked.onSavePosition(1, 1, "billing", 0, NameReader.NONE);
         assertEquals(List.of(), passed);
 
         party = Party.client("admin", EnumSet.of(Right.ADMINISTER));
-        checked.onSavePosition(1, 1, "billing", 0, 0);
+        checked.onSavePosition(1, 1, "billing", 0, NameReader.NONE);
         assertEquals(List.of("onSavePosition"), passed);
         assertEquals("subscription 'billing' removed, asked for by admin administer", audit.get(audit.size() - 1));
     }

@@ -17,9 +17,9 @@ import io.synod.role.PeerCursor;
 import io.synod.role.Pipeline;
 import io.synod.role.Proposer;
 import io.synod.session.Claimant;
+import io.synod.session.NameReader;
 import io.synod.session.ProducerClaim;
 import io.synod.session.ProducerTable;
-import io.synod.session.SavedPositions;
 
 /**
  * The leader role for one ballot: proposes, replicates and decides entries, and transfers leadership. Its
@@ -210,18 +210,17 @@ final class Leader extends ReplicaPart
     }
 
     long savePosition(
-        final DirectBuffer name, final int offset, final int length, final long nextSequence, final long filterId,
+        final DirectBuffer name, final int offset, final int length, final long nextSequence, final NameReader reader,
         final Claimant claimant)
     {
         final long position = starts.positionFor(name, offset, length, nextSequence, step.timeNs());
-        return position < 0 ? position : positions.save(name, offset, length, position, filterId, claimant);
+        return position < 0 ? position : positions.save(name, offset, length, position, reader, claimant);
     }
 
     long saveStart(final DirectBuffer name, final long sequence, final long timeNs, final Claimant claimant)
     {
         return sequence == 0 ? positions.saveStartTime(name, 0, name.capacity(), timeNs, claimant) :
-            positions.save(
-                name, 0, name.capacity(), Math.min(sequence, MAX_START), SavedPositions.ANY_FILTER, claimant);
+            positions.save(name, 0, name.capacity(), Math.min(sequence, MAX_START), NameReader.NONE, claimant);
     }
 
     private long proposePosition(final long nextSequence, final DirectBuffer name, final int offset, final int length)

@@ -8,6 +8,7 @@ import io.synod.protocol.Slot;
 import io.synod.protocol.SubscriptionDescriptor;
 import io.synod.role.Pipeline;
 import io.synod.session.Claimant;
+import io.synod.session.NameReader;
 import io.synod.session.OwnerRecord;
 import io.synod.session.SavedPositions;
 
@@ -30,7 +31,7 @@ final class PositionRules
     private final SavedPositions positions;
     private final Pipeline pipeline;
     private final Entries entries;
-    /** The last slot of this ballot that creates or removes a subscription, or changes its owner or filter. */
+    /** The last slot of this ballot that creates or removes a subscription, or changes its owner, filter or reader. */
     private long changeSlot;
 
     PositionRules(final SavedPositions positions, final Pipeline pipeline, final Entries entries)
@@ -46,11 +47,39 @@ final class PositionRules
     }
 
     /**
+     * Two readers would each miss what the other has read. So a new reader takes the name, and the positions of the
+     * earlier one are refused from then on. That lets an application restart without waiting for its previous process.
+     */
+    long save(
+        final DirectBuffer name, final int offset, final int length, final long nextSequence, final NameReader reader,
+        final Claimant claimant)
+    {
+        if (reader.id() == NameReader.NO_ID)
+        {
+            return save(name, offset, length, nextSequence, reader.filterId(), claimant);
+        }
+        if (!reader.isNew() && !areOwnersDecided())
+        {
+            return Proposal.WINDOW_FULL;
+        }
+        final int i = positions.find(name, offset, length);
+        final long holder = i == SavedPositions.NOT_FOUND ? NameReader.NO_ID : positions.readerId(i);
+        if (!reader.isNew() && holder != NameReader.NO_ID)
+        {
+            return holder != reader.id() ? Proposal.OTHER_READER :
+                save(name, offset, length, nextSequence, reader.filterId(), claimant);
+        }
+        final long slot = save(name, offset, length, nextSequence, reader.filterId(), claimant);
+        final DirectBuffer taken = SavedPositions.readerRecord(name, offset, length, reader.id());
+        return slot < 0 ? slot : change(entries.propose(OwnerRecord.NEXT_SEQUENCE, taken, 0, taken.capacity()));
+    }
+
+    /**
      * A position says nothing about the commands that its filter has dropped, so a name keeps the first filter that a
      * reader states, and refuses any other. A member of 1.1.0 ignores the filter's record. If the name has lost its
      * filter in such a member's snapshot, it gets it back with the reader's next position.
      */
-    long save(
+    private long save(
         final DirectBuffer name, final int offset, final int length, final long nextSequence, final long filterId,
         final Claimant claimant)
     {

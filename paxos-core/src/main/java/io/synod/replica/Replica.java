@@ -21,6 +21,7 @@ import io.synod.role.ReplicatedClock;
 import io.synod.role.StandingLinks;
 import io.synod.session.Claimant;
 import io.synod.session.LogState;
+import io.synod.session.NameReader;
 import io.synod.session.ProducerClaim;
 import io.synod.session.SavedPositions;
 import io.synod.session.SessionTable;
@@ -297,21 +298,21 @@ public final class Replica extends ReplicaPart
      */
     public long savePosition(final DirectBuffer name, final int offset, final int length, final long nextSequence)
     {
-        return savePosition(name, offset, length, nextSequence, SavedPositions.ANY_FILTER, Claimant.ANONYMOUS);
+        return savePosition(name, offset, length, nextSequence, NameReader.NONE, Claimant.ANONYMOUS);
     }
 
     /**
      * Saves a subscription's position on behalf of a client, which must own the subscription. If there is no owner, the
      * client becomes the owner. That takes additional entries, so call this again after {@link Proposal#WINDOW_FULL}.
-     * The subscription keeps the first {@code filterId} that is not {@link SavedPositions#ANY_FILTER}.
+     * The subscription keeps the first filter that a reader states, and belongs to its newest reader.
      */
     public long savePosition(
-        final DirectBuffer name, final int offset, final int length, final long nextSequence, final long filterId,
+        final DirectBuffer name, final int offset, final int length, final long nextSequence, final NameReader reader,
         final Claimant claimant)
     {
         leader.beginInput();
         return step.end(memberRole.isLeader() ?
-            leader.savePosition(name, offset, length, nextSequence, filterId, claimant) : Proposal.NOT_LEADER);
+            leader.savePosition(name, offset, length, nextSequence, reader, claimant) : Proposal.NOT_LEADER);
     }
 
     /**

@@ -15,8 +15,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
  * The position of each named subscription: the sequence of the next command that it needs. A position only moves
  * forward, until the subscription is removed, so late or duplicate updates have no effect. A subscription may have an
  * owner; see {@link OwnerRecord}. A record of the same form, under a key that no name has, holds a start time that the
- * log had not reached. It is dropped when a position is saved at or after that time. Another such record identifies the
- * filter of the subscription's reader.
+ * log had not reached. It is dropped when a position is saved at or after that time. Further such records identify the
+ * subscription's newest reader, and its filter.
  */
 public final class SavedPositions
 {
@@ -32,6 +32,7 @@ public final class SavedPositions
         Long.BYTES + SubscriptionDescriptor.alignedLength(SubscriptionDescriptor.MAX_NAME_LENGTH);
 
     private static final String FILTER = "filter ";
+    private static final String READER = "reader ";
 
     private static final class Saved
     {
@@ -47,6 +48,9 @@ public final class SavedPositions
         private long filterId;
         /** Like {@link #key}, for the record with the filter. */
         private byte[] filterKey;
+        private long readerId;
+        /** Like {@link #key}, for the record with the reader. */
+        private byte[] readerKey;
 
         private Saved(final DirectBuffer from, final int offset, final int length)
         {
@@ -79,6 +83,15 @@ public final class SavedPositions
                 filterKey = keyOf(FILTER, name, 0, name.capacity());
             }
             return filterKey;
+        }
+
+        private byte[] readerKey()
+        {
+            if (readerKey == null)
+            {
+                readerKey = keyOf(READER, name, 0, name.capacity());
+            }
+            return readerKey;
         }
 
         private DirectBuffer startRecord(final long newStartTimeNs)
@@ -151,6 +164,11 @@ public final class SavedPositions
             if (OwnerRecord.hasKey(record, offset, saved.filterKey()))
             {
                 saved.filterId = Long.parseLong(OwnerRecord.owner(record, offset, length));
+                return;
+            }
+            if (OwnerRecord.hasKey(record, offset, saved.readerKey()))
+            {
+                saved.readerId = Long.parseLong(OwnerRecord.owner(record, offset, length));
                 return;
             }
         }
@@ -277,6 +295,19 @@ public final class SavedPositions
         return OwnerRecord.of(keyOf(FILTER, name, offset, length), Long.toString(filterId));
     }
 
+    /** Identifies the newest reader of a subscription, or is {@link NameReader#NO_ID}. */
+    public long readerId(final int i)
+    {
+        return all[i].readerId;
+    }
+
+    /** As {@link #filterRecord}, for the {@link #readerId}. */
+    public static DirectBuffer readerRecord(
+        final DirectBuffer name, final int offset, final int length, final long readerId)
+    {
+        return OwnerRecord.of(keyOf(READER, name, offset, length), Long.toString(readerId));
+    }
+
     /** The lowest position at or above {@code sequence}; {@code Long.MAX_VALUE} if there is none. */
     public long leastFrom(final long sequence)
     {
@@ -294,11 +325,11 @@ public final class SavedPositions
 
     /**
      * Serializes the table for a snapshot and for {@link #load}. Each position is its time (8 bytes) followed by a
-     * {@link SubscriptionDescriptor}. The records of its owner, start time and filter follow in the same form.
+     * {@link SubscriptionDescriptor}. Its other records follow in the same form.
      */
     public DirectBuffer copy()
     {
-        final UnsafeBuffer copy = new UnsafeBuffer(new byte[4 * all.length * MAX_COPIED_LENGTH]);
+        final UnsafeBuffer copy = new UnsafeBuffer(new byte[5 * all.length * MAX_COPIED_LENGTH]);
         int at = 0;
         for (final Saved saved : all)
         {
@@ -315,6 +346,11 @@ public final class SavedPositions
             {
                 at = put(copy, at, 0, OwnerRecord.NEXT_SEQUENCE,
                     OwnerRecord.of(saved.filterKey(), Long.toString(saved.filterId)));
+            }
+            if (saved.readerId != NameReader.NO_ID)
+            {
+                at = put(copy, at, 0, OwnerRecord.NEXT_SEQUENCE,
+                    OwnerRecord.of(saved.readerKey(), Long.toString(saved.readerId)));
             }
         }
         return new UnsafeBuffer(copy, 0, at);
@@ -349,7 +385,7 @@ public final class SavedPositions
         for (final Saved saved : all)
         {
             digest = 31 * (31 * (31 * digest + saved.name.hashCode()) + saved.nextSequence) + saved.timeNs;
-            digest += saved.owner.hashCode() + saved.startTimeNs + saved.filterId;
+            digest += saved.owner.hashCode() + saved.startTimeNs + saved.filterId + saved.readerId;
         }
         return digest;
     }

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import io.synod.protocol.Proposal;
 import io.synod.quorum.Membership;
 import io.synod.session.Claimant;
+import io.synod.session.NameReader;
 import io.synod.session.SavedPositions;
 import io.synod.testkit.DirectCluster;
 
@@ -120,7 +121,7 @@ final class SavePositionTest
 
     private long saveAs(final Claimant claimant, final long nextSequence)
     {
-        return leader.savePosition(BILLING, 0, BILLING.capacity(), nextSequence, SavedPositions.ANY_FILTER, claimant);
+        return leader.savePosition(BILLING, 0, BILLING.capacity(), nextSequence, NameReader.NONE, claimant);
     }
 
     /** Repeats the request as a member does for its client, and lets the result be decided. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client.aeron;
 
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +26,7 @@ import io.synod.handle.Closing;
 import io.synod.handle.Handle;
 import io.synod.handle.WaitingSubscription;
 import io.synod.protocol.Proposal;
+import io.synod.session.NameReader;
 import io.synod.session.SavedPositions;
 
 /**
@@ -44,7 +46,6 @@ public final class NamedSubscription extends WaitingSubscription
     private final ClientConnection connection;
     private final ClientCore core;
     private final PositionSaver position;
-    private final RivalWatch rivals;
     private final ClientTimes times;
     private final String name;
     private final long fromSequence;
@@ -90,9 +91,7 @@ public final class NamedSubscription extends WaitingSubscription
         this.onClose = onClose;
         this.fault = fault;
         core = ClientCore.withoutCommands(connection.links(), times, connection.seed());
-        position = new PositionSaver(core, filterId);
-        rivals = new RivalWatch(name, System.nanoTime(),
-            warning -> System.getLogger("io.synod").log(System.Logger.Level.WARNING, warning));
+        position = new PositionSaver(core, new NameReader(filterId, new SecureRandom().nextLong() | 1, true));
         connection.receiveWith(core, null);
         position.save(name, fromSequence);
         connection.pollInBackgroundWith(use, this::pollInBackground);
@@ -116,6 +115,7 @@ public final class NamedSubscription extends WaitingSubscription
             connection.refuseIfFailed();
             final long nowNs = System.nanoTime();
             connection.markPolledUntil(nowNs);
+            checkReader();
             if (position.isWaiting() || nowNs - workedNs >= WORK_INTERVAL_NS)
             {
                 work(nowNs);
@@ -127,10 +127,6 @@ public final class NamedSubscription extends WaitingSubscription
                 // Delay reading until the next poll, so that the caller can check nextSequence() first.
                 open();
             }
-            else
-            {
-                rivals.check(position.savedSequence(), commands.nextSequence(), nowNs);
-            }
             final int delivered = isOpening ? 0 : read(limit);
             if (delivered == 0 && core.members().wasReplaced())
             {
@@ -138,7 +134,7 @@ public final class NamedSubscription extends WaitingSubscription
             }
             if (!isOpening && !position.isWaiting() && isSaveDue(nowNs))
             {
-                probeOrSave(nowNs);
+                save(nowNs);
             }
             return delivered;
         }
@@ -163,7 +159,7 @@ public final class NamedSubscription extends WaitingSubscription
         }
         else if (position.refusal() == 0 && !position.isWaiting() && isSaveDue(nowNs))
         {
-            probeOrSave(nowNs);
+            save(nowNs);
         }
         return workCount;
     }
@@ -202,8 +198,20 @@ public final class NamedSubscription extends WaitingSubscription
         return workCount;
     }
 
+    /** This refusal is final. */
+    private void checkReader()
+    {
+        if (position.refusal() == Proposal.OTHER_READER)
+        {
+            throw new SynodException(Reason.REJECTED, "a newer reader has taken the named subscription '" + name +
+                "'. If that reader replaces this one, stop this one. Otherwise give this reader its own name, and " +
+                "start it at " + nextSequence() + "; or share the work in a consumer group");
+        }
+    }
+
     private void checkName()
     {
+        checkReader();
         if (position.refusal() == Proposal.NOT_OWNER)
         {
             throw refused(Reason.NOT_PERMITTED, "named subscription '" + name + "' belongs to another client. Use " +
@@ -231,7 +239,6 @@ public final class NamedSubscription extends WaitingSubscription
     /** Returns the exception for a refusal, and makes the next poll ask the leader again. */
     private SynodException refused(final Reason reason, final String message)
     {
-        rivals.onOwnPosition(nextSequence());
         position.save(name, nextSequence());
         return new SynodException(reason, message);
     }
@@ -241,7 +248,6 @@ public final class NamedSubscription extends WaitingSubscription
         if (position.savedSequence() != 0)
         {
             hasDeliveredNothing = position.savedSequence() == FIRST;
-            rivals.onOwnPosition(position.savedSequence());
             commands = reader.apply(position.savedSequence());
         }
         else if (!position.isWaiting())
@@ -297,22 +303,9 @@ public final class NamedSubscription extends WaitingSubscription
             (position.savedSequence() == FIRST || nowNs - savedNs >= SAVE_INTERVAL_NS);
     }
 
-    private void probeOrSave(final long nowNs)
-    {
-        if (position.savedSequence() > FIRST && rivals.takeProbe(nowNs))
-        {
-            position.save(name, position.savedSequence());
-        }
-        else
-        {
-            save(nowNs);
-        }
-    }
-
     private void save(final long nowNs)
     {
         savedNs = nowNs;
-        rivals.onOwnPosition(commands.nextSequence());
         position.save(name, commands.nextSequence());
     }
 
@@ -425,10 +418,6 @@ public final class NamedSubscription extends WaitingSubscription
         {
             core.onTime(System.nanoTime());
             idle.idle(connection.workWhileClosing() + connection.pollReplies() + core.work());
-        }
-        if (commands != null)
-        {
-            rivals.onClose(position.savedSequence(), commands.nextSequence());
         }
     }
 }

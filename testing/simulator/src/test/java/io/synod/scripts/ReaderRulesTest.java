@@ -19,6 +19,7 @@ import io.synod.quorum.Membership;
 import io.synod.replica.Replica;
 import io.synod.replica.ReplicaConfig;
 import io.synod.session.Claimant;
+import io.synod.session.NameReader;
 import io.synod.session.SavedPositions;
 import io.synod.simulator.mutant.TestScript;
 import io.synod.testkit.DirectCluster;
@@ -78,7 +79,17 @@ public final class ReaderRulesTest
 
     private long save(final Claimant claimant, final long nextSequence, final long filterId)
     {
-        return finish(() -> leader.savePosition(NAME, 0, 1, nextSequence, filterId, claimant));
+        return finish(() -> leader.savePosition(NAME, 0, 1, nextSequence, filtered(filterId), claimant));
+    }
+
+    private static NameReader filtered(final long filterId)
+    {
+        return new NameReader(filterId, NameReader.NO_ID, false);
+    }
+
+    private long saveAs(final NameReader reader, final long nextSequence)
+    {
+        return finish(() -> leader.savePosition(NAME, 0, 1, nextSequence, reader, Claimant.ANONYMOUS));
     }
 
     private long appendUnlessAfter(final long sequence, final long timeNs)
@@ -112,9 +123,37 @@ public final class ReaderRulesTest
     }
 
     @Test
+    void aNewReaderFencesTheEarlierOne()
+    {
+        final NameReader earlier = new NameReader(7, 1, true);
+        final NameReader later = new NameReader(7, 2, true);
+        assertTrue(saveAs(earlier, 1) > 0);
+        assertTrue(saveAs(earlier.established(), 3) > 0);
+        assertEquals(Proposal.OTHER_FILTER, saveAs(new NameReader(8, 3, true), 1));
+        assertTrue(saveAs(earlier.established(), 4) > 0, "a refused reader takes nothing");
+
+        assertTrue(leader.savePosition(NAME, 0, 1, 1, later, Claimant.ANONYMOUS) > 0);
+        assertEquals(Proposal.OTHER_READER, saveAs(earlier.established(), 9));
+        assertEquals(4, leader.positions().nextSequence(0));
+
+        assertTrue(saveAs(later.established(), 5) > 0);
+        assertTrue(saveAs(NameReader.NONE, 6) > 0, "a client of 1.1.0 states no reader");
+        final SavedPositions loaded = new SavedPositions();
+        loaded.load(leader.positions().copy());
+        assertEquals(2, loaded.readerId(0));
+    }
+
+    @Test
+    void aNameWithoutAReaderAdoptsTheNextOneThatSaves()
+    {
+        assertTrue(saveAs(new NameReader(7, 1, false), 2) > 0);
+        assertEquals(Proposal.OTHER_READER, saveAs(new NameReader(7, 2, false), 3));
+    }
+
+    @Test
     void ofTwoFiltersForANewNameOnlyTheFirstIsAccepted()
     {
-        assertTrue(leader.savePosition(NAME, 0, 1, 1, 7, Claimant.ANONYMOUS) > 0);
+        assertTrue(leader.savePosition(NAME, 0, 1, 1, filtered(7), Claimant.ANONYMOUS) > 0);
         assertEquals(Proposal.OTHER_FILTER, save(Claimant.ANONYMOUS, 1, 8));
     }
 

@@ -14,7 +14,7 @@ import io.synod.transport.FrameLayout;
 final class ClientRules
 {
     /** The lowest code of {@link Proposal}. */
-    static final long MIN_CODE = Proposal.OTHER_FILTER;
+    static final long MIN_CODE = Proposal.OTHER_READER;
 
     private static final int FLUSHED = 1;
     private static final int WRITTEN = 2;

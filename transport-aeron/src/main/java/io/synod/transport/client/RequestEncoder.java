@@ -33,6 +33,7 @@ import io.synod.codecs.client.TakeSnapshotEncoder;
 import io.synod.codecs.client.UnsubscribeEncoder;
 import io.synod.protocol.AppendRequest;
 import io.synod.protocol.ConfigException;
+import io.synod.session.NameReader;
 import io.synod.session.ProducerClaim;
 import io.synod.support.SubjectFilter;
 import io.synod.transport.upgrade.PreviousBackupIds;
@@ -301,12 +302,15 @@ public final class RequestEncoder implements RequestOutbox
     }
 
     @Override
-    public boolean sendSavePosition(final long nonce, final String name, final long nextSequence, final long filterId)
+    public boolean sendSavePosition(
+        final long nonce, final String name, final long nextSequence, final NameReader reader)
     {
         savePosition.wrap(buffer, ClientHead.BLOCK)
             .nonce(nonce)
             .nextSequence(nextSequence)
-            .filterId(filterId);
+            .filterId(reader.filterId())
+            .readerId(reader.id())
+            .isNewReader(reader.isNew() ? 1 : 0);
         return head.sendWithText(SavePositionEncoder.TEMPLATE_ID, SavePositionEncoder.BLOCK_LENGTH, name);
     }
 

@@ -5,6 +5,7 @@ import org.agrona.DirectBuffer;
 
 import io.synod.annotation.Internal;
 import io.synod.protocol.AppendRequest;
+import io.synod.session.NameReader;
 import io.synod.session.ProducerClaim;
 import io.synod.support.SubjectFilter;
 
@@ -68,7 +69,7 @@ public interface RequestInbox
 
     void onAskBackup(long connectionId, BackupKind kind, long backupId, long leastSlot, long bytesPerSecond);
 
-    void onSavePosition(long connectionId, long nonce, String name, long nextSequence, long filterId);
+    void onSavePosition(long connectionId, long nonce, String name, long nextSequence, NameReader reader);
 
     void onSaveStart(long connectionId, long nonce, String name, long sequence, long timeNs);
 

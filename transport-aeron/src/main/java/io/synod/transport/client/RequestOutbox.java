@@ -5,6 +5,7 @@ import org.agrona.DirectBuffer;
 
 import io.synod.annotation.Internal;
 import io.synod.protocol.AppendRequest;
+import io.synod.session.NameReader;
 import io.synod.session.ProducerClaim;
 import io.synod.support.SubjectFilter;
 
@@ -89,15 +90,14 @@ public interface RequestOutbox
 
     /**
      * Asks to save a named subscription's position, which is the next sequence that it needs. A sequence of 0 removes
-     * the subscription. A name has 1 to 64 printable ASCII characters without blanks. {@code filterId} identifies the
-     * filter of the reader that asks, or is 0.
+     * the subscription. A name has 1 to 64 printable ASCII characters without blanks.
      */
-    boolean sendSavePosition(long nonce, String name, long nextSequence, long filterId);
+    boolean sendSavePosition(long nonce, String name, long nextSequence, NameReader reader);
 
     /** Saves or removes a position for a caller that is not the name's reader. */
     default boolean sendSavePosition(final long nonce, final String name, final long nextSequence)
     {
-        return sendSavePosition(nonce, name, nextSequence, 0);
+        return sendSavePosition(nonce, name, nextSequence, NameReader.NONE);
     }
 
     /**

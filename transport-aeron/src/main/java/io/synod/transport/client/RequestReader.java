@@ -26,6 +26,7 @@ import io.synod.codecs.client.TakeSnapshotDecoder;
 import io.synod.codecs.client.UnsubscribeDecoder;
 import io.synod.protocol.MembershipDescriptor;
 import io.synod.protocol.ProducerDescriptor;
+import io.synod.session.NameReader;
 import io.synod.session.OwnerRecord;
 import io.synod.session.ProducerClaim;
 import io.synod.support.SubjectFilter;
@@ -373,9 +374,9 @@ final class RequestReader
                 PreviousStarts.sequence(nextSequence), PreviousStarts.timeNs(nextSequence));
             return FrameError.NONE;
         }
-        final long filterId =
-            PreviousClientSchema.is(frame.version()) ? 0 : savePosition.filterId();
-        inbox.onSavePosition(connectionId, savePosition.nonce(), frame.bodyText(), nextSequence, filterId);
+        final NameReader reader = PreviousClientSchema.is(frame.version()) ? NameReader.NONE :
+            new NameReader(savePosition.filterId(), savePosition.readerId(), savePosition.isNewReader() != 0);
+        inbox.onSavePosition(connectionId, savePosition.nonce(), frame.bodyText(), nextSequence, reader);
         return FrameError.NONE;
     }
 

@@ -15,6 +15,7 @@ import io.synod.protocol.Entry;
 import io.synod.protocol.EntryKind;
 import io.synod.protocol.Proposal;
 import io.synod.protocol.Rejection;
+import io.synod.session.NameReader;
 import io.synod.session.ProducerClaim;
 import io.synod.session.ProducerState;
 import io.synod.session.RecentSequences;
@@ -385,6 +386,7 @@ enum ClientMessage
 
     private boolean savePosition(final RequestOutbox requests)
     {
-        return requests.sendSavePosition(NONCE, "billing", 1003, this == SAVE_POSITION ? 0 : -77);
+        return requests.sendSavePosition(NONCE, "billing", 1003,
+            this == SAVE_POSITION ? NameReader.NONE : new NameReader(-77, 78, true));
     }
 }

@@ -286,7 +286,7 @@ class ClientRefusalTest
             answer(FrameError.SEQUENCE, "starts below none", to -> to.sendStartFound(1, new StartFound(-1, 0))),
             answer(FrameError.SEQUENCE, "saved past the last", to -> to.sendStartFound(1, new StartFound(1, ABOVE))),
             answer(FrameError.CODE, "opened none", to -> to.sendSessionOpened(1, 0)),
-            answer(FrameError.CODE, "not opened, for no known reason", to -> to.sendSessionOpened(1, -27)),
+            answer(FrameError.CODE, "not opened, for no known reason", to -> to.sendSessionOpened(1, -28)),
             answer(FrameError.SESSION, "expects of none", to -> to.sendExpected(0, 1)),
             answer(FrameError.REQUEST_ID, "expects none", to -> to.sendExpected(SESSION, 0)),
             answer(FrameError.SESSION, "closed none", to -> to.sendSessionClosed(0, SessionEnd.CLOSED)),

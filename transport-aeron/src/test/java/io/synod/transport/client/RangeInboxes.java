@@ -5,6 +5,7 @@ import org.agrona.DirectBuffer;
 
 import io.synod.protocol.AppendRequest;
 import io.synod.protocol.CommandList;
+import io.synod.session.NameReader;
 import io.synod.session.ProducerClaim;
 import io.synod.session.ProducerState;
 import io.synod.support.SubjectFilter;
@@ -243,7 +244,7 @@ final class RangeInboxes implements Inboxes
 
     @Override
     public void onSavePosition(
-        final long connectionId, final long nonce, final String name, final long nextSequence, final long filterId)
+        final long connectionId, final long nonce, final String name, final long nextSequence, final NameReader reader)
     {
         from(connectionId);
         isName(name);

@@ -8,7 +8,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.protocol.SubscriptionDescriptor;
 import io.synod.replica.Replica;
 import io.synod.session.Claimant;
-import io.synod.session.SavedPositions;
+import io.synod.session.NameReader;
 import io.synod.simulator.check.OwnerChecker;
 import io.synod.simulator.plan.SimOptions;
 
@@ -61,7 +61,7 @@ final class SimOwners extends SimRoutine
         final String client = "client" + (newestClient - random.between(0, RIVALS - 1));
         final long next = random.chance(0.2) ? SubscriptionDescriptor.REMOVED : replica.decidedSequence() + 1;
         final long slot = replica.savePosition(
-            name, 0, name.capacity(), next, SavedPositions.ANY_FILTER, new Claimant(client, false));
+            name, 0, name.capacity(), next, NameReader.NONE, new Claimant(client, false));
         if (slot > 0)
         {
             checker.onProposed(slot, replica.leaderBallot(), client);
