@@ -22,15 +22,6 @@ public final class ReservedProperties
     /** Marks a log that has the outcomes of transactions in other logs, and so is not dropped or recovered alone. */
     public static final String DECISIONS = OF_SET + "decisions";
 
-    /** Whether a partition stores batches. Without it, a partition does so if it has a {@link #KAFKA_ID}. */
-    public static final String BATCHES = OF_SET + "config.synod.batches";
-
-    /** Marks the topics that Kafka gateways have created since release 0.3.0. */
-    public static final String KAFKA_ID = OF_SET + "kafkaId";
-
-    /** The machine kind whose logs readers before release 0.3.0 misread. */
-    public static final String COMPACTED_KIND = "compacted-partition";
-
     /** The machine kind whose logs cannot be read without its {@link io.synod.MachineKind#reader}. */
     public static final String TARGET_KIND = "atomic-target";
 

@@ -9,6 +9,8 @@ import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 
+import io.synod.support.Futures;
+
 /** Sends the responses of unary gRPC calls. */
 final class Answers
 {
@@ -71,7 +73,7 @@ final class Answers
     {
         // Without a handler, responding to a cancelled call would throw.
         ((ServerCallStreamObserver<T>)observer).setOnCancelHandler(onCancel);
-        final CompletableFuture<T> answer = start(work);
+        final CompletableFuture<T> answer = Futures.attempt(work);
         final CallTimeouts.Call call = timeouts == null ? null : timeouts.begin(answer);
         answer.whenComplete((value, ex) ->
         {
@@ -89,17 +91,5 @@ final class Answers
                 observer.onError(EtcdError.of(ex));
             }
         }).exceptionally(ex -> null);
-    }
-
-    private static <T> CompletableFuture<T> start(final Supplier<CompletableFuture<T>> work)
-    {
-        try
-        {
-            return work.get();
-        }
-        catch (final RuntimeException ex)
-        {
-            return CompletableFuture.failedFuture(ex);
-        }
     }
 }

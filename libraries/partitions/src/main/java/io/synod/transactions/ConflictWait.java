@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 import io.synod.support.FieldWriter;
+import io.synod.support.Futures;
 import io.synod.transactions.protocol.Footprint;
 import io.synod.transactions.protocol.Stamp;
 import io.synod.transactions.protocol.TxnPart;
@@ -53,7 +54,7 @@ final class ConflictWait
     CompletableFuture<?> await(final Footprint touched)
     {
         footprint = footprint.with(touched, MAX_SPAN_BYTES);
-        return StoreClient.repeat(tries -> StoreClient.all(askAll(tries == 0))
+        return StoreClient.repeat(tries -> Futures.all(askAll(tries == 0))
             .thenCompose(verdicts ->
             {
                 if (verdicts.contains(Verdict.STUCK))

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 
 import io.synod.failure.Reason;
 import io.synod.support.Causes;
+import io.synod.support.Futures;
 import io.synod.transactions.protocol.Progress;
 import io.synod.transactions.protocol.Span;
 import io.synod.transactions.protocol.Stamp;
@@ -75,7 +76,7 @@ final class SnapshotOpening
     private CompletableFuture<Map<Integer, Progress>> askAll(final Collection<Integer> partitions)
     {
         final List<Integer> asked = List.copyOf(partitions);
-        return StoreClient.all(asked.stream().map(this::ask).toList()).thenApply(responses ->
+        return Futures.all(asked.stream().map(this::ask).toList()).thenApply(responses ->
         {
             final Map<Integer, Progress> reports = new HashMap<>();
             for (int i = 0; i < asked.size(); i++)

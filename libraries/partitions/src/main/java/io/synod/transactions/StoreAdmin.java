@@ -11,6 +11,7 @@ import io.synod.LogOptions;
 import io.synod.NamedLogs;
 import io.synod.messaging.Messaging;
 import io.synod.spi.ExistingLogs;
+import io.synod.support.Futures;
 import io.synod.transactions.protocol.Wire;
 
 /** Finds, creates and drops the logs of a store. */
@@ -38,7 +39,7 @@ record StoreAdmin(StoreClient client)
     static CompletableFuture<Void> drop(final NamedLogs logs, final String name)
     {
         return list(logs, Wire.prefixOf(Objects.requireNonNull(name, "name must not be null")))
-            .thenCompose(found -> StoreClient.all(found.stream().map(log -> logs.drop(log.name())).toList()))
+            .thenCompose(found -> Futures.all(found.stream().map(log -> logs.drop(log.name())).toList()))
             .thenApply(dropped -> null);
     }
 

@@ -266,12 +266,6 @@ final class StoreClient
         });
     }
 
-    static <T> CompletableFuture<List<T>> all(final List<CompletableFuture<T>> futures)
-    {
-        return CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new))
-            .thenApply(done -> futures.stream().map(CompletableFuture::join).toList());
-    }
-
     /**
      * Repeats a step until it returns a result other than null. Unlike recursion through {@code thenCompose}, it builds
      * no chain of futures, however long a partition is without a quorum.

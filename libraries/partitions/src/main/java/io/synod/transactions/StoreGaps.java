@@ -16,6 +16,7 @@ import io.synod.NamedLogs;
 import io.synod.annotation.Internal;
 import io.synod.failure.Reason;
 import io.synod.support.Causes;
+import io.synod.support.Futures;
 import io.synod.transactions.protocol.Wire;
 
 /**
@@ -59,7 +60,7 @@ public final class StoreGaps
         final Map<String, List<LogInfo>> stores = allLogs.stream().filter(log -> storeOf(log).isPresent())
             .sorted(Comparator.comparing(LogInfo::name))
             .collect(Collectors.groupingBy(log -> storeOf(log).orElseThrow(), TreeMap::new, Collectors.toList()));
-        return StoreClient.all(
+        return Futures.all(
             stores.entrySet().stream().map(store -> gapsOf(logs, store.getKey(), store.getValue(), timeout)).toList())
             .thenApply(all -> all.stream().flatMap(List::stream).toList());
     }

@@ -16,6 +16,7 @@ import io.synod.LogInfo;
 import io.synod.failure.Reason;
 import io.synod.store.KeyRange;
 import io.synod.support.Causes;
+import io.synod.support.Futures;
 import io.synod.transactions.protocol.Description;
 import io.synod.transactions.protocol.Wire;
 
@@ -46,7 +47,7 @@ final class StoreSurvey
         GapCheck.ofFirst(client.name, logs).ifPresent(survey::record);
         final Future<?> timer = client.environment.schedule(timeoutNs, () -> survey.result.complete(survey));
         StoreClient.forward(
-            StoreClient.all(links.stream().map(survey::ask).toList()).thenApply(asked -> survey), survey.result);
+            Futures.all(links.stream().map(survey::ask).toList()).thenApply(asked -> survey), survey.result);
         return survey.result.whenComplete((done, thrown) -> timer.cancel(false));
     }
 

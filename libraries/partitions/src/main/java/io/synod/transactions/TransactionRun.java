@@ -15,6 +15,7 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.failure.Reason;
 import io.synod.support.Causes;
 import io.synod.support.FieldWriter;
+import io.synod.support.Futures;
 import io.synod.transactions.protocol.Footprint;
 import io.synod.transactions.protocol.PartitionVerdict;
 import io.synod.transactions.protocol.ReadMark;
@@ -145,7 +146,7 @@ final class TransactionRun<T> extends Run<T>
      */
     private Void check(final List<TxnPart> parts)
     {
-        return then(StoreClient.all(parts.stream().map(part ->
+        return then(Futures.all(parts.stream().map(part ->
         {
             final FieldWriter query = Wire.begin(Wire.CHECK).writeBoolean(parts.size() == 1);
             part.write(query);

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 
 import io.synod.failure.Reason;
 import io.synod.store.KeyRange;
+import io.synod.support.Futures;
 
 import static io.synod.transactions.ScriptedStore.expectAbort;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -33,7 +34,7 @@ class AddsAndRangeDeletesTest
             final AtomicInteger runs = new AtomicInteger();
             // The client learns each coordinator's time first, because a wrong estimate costs a retry.
             return script.write(tx -> tx.add("a", 0)).thenCompose(done -> script.write(tx -> tx.add("q", 0)))
-                .thenCompose(done -> StoreClient.all(IntStream.range(0, 50).mapToObj(i -> script.write(tx ->
+                .thenCompose(done -> Futures.all(IntStream.range(0, 50).mapToObj(i -> script.write(tx ->
                 {
                     runs.incrementAndGet();
                     tx.add("a", -2);

@@ -151,25 +151,6 @@ final class MachinesLimit implements StateLimit
         return allowed == request ? request : address(machine, allowed);
     }
 
-    @Override
-    public DirectBuffer confined(
-        final String prefix,
-        final DirectBuffer request,
-        final int offset,
-        final int length,
-        final Consumer<String> refusals)
-    {
-        final MachineEntry machine = find(request, offset, length);
-        final StateLimit limit = machine == null ? main : machine.limit();
-        if (limit == null)
-        {
-            return StateLimit.super.confined(prefix, request, offset, length, refusals);
-        }
-        final int skip = machine == null ? 0 : MachineName.PREFIX_LENGTH;
-        final DirectBuffer allowed = limit.confined(prefix, request, offset + skip, length - skip, refusals);
-        return allowed == request ? request : address(machine, allowed);
-    }
-
     /** Prefixes a command with a machine's name. Returns the command itself if either argument is null. */
     private static DirectBuffer address(final MachineEntry machine, final DirectBuffer command)
     {

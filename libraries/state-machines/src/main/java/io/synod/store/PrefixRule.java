@@ -20,7 +20,7 @@ final class PrefixRule
     }
 
     /**
-     * Restricts a request to a key prefix; see {@link io.synod.StateLimit#confined}. The store refuses malformed
+     * Restricts a request to a key prefix; see {@link io.synod.StateLimit#authorize}. The store refuses malformed
      * requests in any case.
      */
     static DirectBuffer confined(

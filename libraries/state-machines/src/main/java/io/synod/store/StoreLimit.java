@@ -86,17 +86,6 @@ final class StoreLimit extends ShareLimit
         return rules.authorize(caller, request, offset, length, refusals);
     }
 
-    @Override
-    public DirectBuffer confined(
-        final String prefix,
-        final DirectBuffer request,
-        final int offset,
-        final int length,
-        final Consumer<String> refusals)
-    {
-        return PrefixRule.confined(prefix, request, offset, length, refusals);
-    }
-
     /**
      * Returns a command that shrinks the history or reports this member's heap limit, if either is due. The results of
      * commands depend on the history, so all members must shrink it at the same point in the log. A member that wants

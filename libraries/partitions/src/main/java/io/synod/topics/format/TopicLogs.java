@@ -28,9 +28,9 @@ public record TopicLogs(String topic)
 {
     public static final int MAX_PARTITIONS = 1024;
     public static final String GROUPS_KIND = "consumer-groups";
-    public static final String COMPACTED_KIND = ReservedProperties.COMPACTED_KIND;
+    public static final String COMPACTED_KIND = "compacted-partition";
     /** The property with the random half of the id that Kafka clients see. Each creator of a topic has another. */
-    public static final String KAFKA_ID = ReservedProperties.KAFKA_ID;
+    public static final String KAFKA_ID = ReservedProperties.OF_SET + "kafkaId";
     /** The name of the config that decides whether a topic stores {@linkplain StoredBatch batches}. */
     public static final String BATCHES = "synod.batches";
 
@@ -208,7 +208,7 @@ public record TopicLogs(String topic)
     /** Whether producers may append batches to a partition with these options. */
     public static boolean storesBatches(final LogOptions options)
     {
-        return hasPlainCommands(options) && options.property(ReservedProperties.BATCHES)
+        return hasPlainCommands(options) && options.property(CONFIG + BATCHES)
             .map(Boolean::parseBoolean).orElse(storesBatchesByDefault(options));
     }
 
