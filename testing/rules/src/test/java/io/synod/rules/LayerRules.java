@@ -25,7 +25,8 @@ final class LayerRules
         Set.of("api", "codecs", "paxos-core", "log-store", "transport-aeron", "node");
     private static final Pattern ABOVE_LOG = Pattern.compile("(libraries|gateways|integrations)/.+");
     private static final String SPI = "io.synod.spi";
-    private static final Set<String> SPI_PACKAGES = Set.of(SPI, "io.synod.support", "io.synod.system");
+    private static final Set<String> SPI_PACKAGES =
+        Set.of(SPI, "io.synod.support", "io.synod.support.upgrade", "io.synod.system");
     /** How the SPI's package-info names a type or a method of another package that belongs to the SPI. */
     private static final Pattern LISTED = Pattern.compile("\\{@code ([\\w.]+)}");
     private static final Pattern TYPE = Pattern.compile("\\bio\\.synod(?:\\.[a-z]\\w*)*\\.[A-Z]\\w*");

@@ -17,7 +17,6 @@ import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.introspect.VisibilityChecker;
 
-import io.synod.services.oldformats.CollectionKind;
 
 /** Tells Jackson to encode fields and record components, and nothing else. */
 final class EncodedFields extends JacksonAnnotationIntrospector
@@ -68,7 +67,7 @@ final class EncodedFields extends JacksonAnnotationIntrospector
         return JsonInclude.Value.empty();
     }
 
-    /** See {@link CollectionKind#INITIAL}. */
+    /** Format 1 fills the collection that a constructor has created. */
     @Override
     public Boolean findMergeInfo(final Annotated annotated)
     {
