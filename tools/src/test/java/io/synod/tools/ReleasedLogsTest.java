@@ -80,6 +80,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * Producers' names expire, and a compacted topic loses old records. The member for those checks therefore runs with the
  * date of its data. All other checks hold on any date.
  */
+@Tag("releases")
 @Tag("slow")
 @Tag("once")
 @Timeout(value = 4, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)

@@ -17,7 +17,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Subjects on the command line, through a backup and a restore, and beside release 1.0.0. */
-@Tag("long-tools")
 @Tag("once")
 @Tag("slow")
 @Timeout(value = 15, threadMode = Timeout.ThreadMode.SEPARATE_THREAD, unit = TimeUnit.MINUTES)

@@ -20,6 +20,7 @@ import io.synod.testkit.JavaProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Compiles and runs both versions of the order book in the manual's page on Kotlin. */
+@Tag("manual")
 @Tag("once")
 @Tag("slow")
 class KotlinPageTest

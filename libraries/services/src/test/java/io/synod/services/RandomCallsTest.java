@@ -23,6 +23,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.LinkedListMultimap;
 import com.google.protobuf.Timestamp;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.synod.services.calls.Codec;
@@ -40,6 +41,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Properties of the encoding of calls. {@code -Dsynod.seed} and {@code -Dsynod.seeds} choose the seeds. */
+@Tag("jackson")
 class RandomCallsTest
 {
     private static final long[] SEEDS = TestSeeds.numbers(Integer.getInteger("synod.seeds", 300));

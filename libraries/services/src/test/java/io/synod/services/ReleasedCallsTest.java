@@ -18,6 +18,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import org.agrona.concurrent.YieldingIdleStrategy;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.synod.SynodException;
@@ -33,6 +34,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Release 1.0.0 wrote {@code calls-1.0.0.txt} with {@link Registry#transcript}. */
+@Tag("releases")
+@Tag("jackson")
 class ReleasedCallsTest
 {
     private static final Path FILE = Path.of("src/test/resources/released/calls-1.0.0.txt");

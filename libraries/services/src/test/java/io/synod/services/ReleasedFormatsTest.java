@@ -35,6 +35,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -44,6 +45,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
  * Pins the bytes that members must agree on: the schema, responses, digests and snapshots. Release 0.3.0 wrote {@code
  * format-1.txt} with {@link #transcript}. Neither a change to Synod nor another version of Jackson may alter them.
  */
+@Tag("releases")
+@Tag("jackson")
 class ReleasedFormatsTest
 {
     private static final Path FILES = Path.of("src/test/resources/released");

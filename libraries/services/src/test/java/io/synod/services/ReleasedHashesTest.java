@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import io.synod.support.ServiceBuild;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Logs store the schema and the hash of a service's code, and members of 1.1.0 compare them. */
+@Tag("releases")
 class ReleasedHashesTest
 {
     private static final int MAJOR_VERSION = 6;

@@ -29,6 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Compiles and runs the Java code of the manual's pages on services. */
+@Tag("manual")
 @Tag("once")
 @Tag("slow")
 class ServicePagesTest

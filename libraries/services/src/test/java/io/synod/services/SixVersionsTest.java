@@ -38,6 +38,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Builds each version of the bank in {@code changing-services.md}, and follows that page on three members. */
+@Tag("manual")
 @Tag("once")
 @Tag("slow")
 class SixVersionsTest

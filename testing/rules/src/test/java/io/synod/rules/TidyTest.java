@@ -26,6 +26,7 @@ class TidyTest
         FILES.forEach(file -> findings.addAll(AeronRules.check(file)));
         FILES.forEach(file -> findings.addAll(SystemRules.check(file)));
         FILES.forEach(file -> findings.addAll(EnvironmentRules.check(file)));
+        FILES.forEach(file -> findings.addAll(TagRules.check(file)));
         findings.addAll(PackageRules.check(FILES));
         findings.addAll(FolderRules.check(FILES));
         findings.addAll(ModuleRules.check(FILES));

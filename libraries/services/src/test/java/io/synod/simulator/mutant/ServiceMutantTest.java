@@ -13,6 +13,7 @@ import io.synod.services.ServiceScripts;
 import io.synod.services.StateScripts;
 
 /** Breaks the rules of callers, idempotency keys, bursts of events, proofs of snapshots, replays and large states. */
+@Tag("mutants-rest")
 @Tag("once")
 @Tag("slow")
 final class ServiceMutantTest

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.commands.demo;
 
+import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,14 +52,17 @@ final class DemoCluster implements AutoCloseable
     private static ProcessBuilder synod(final List<String> arguments)
     {
         // Several such processes share the user's machine, so each uses little memory and few threads.
-        final List<String> flags = new ArrayList<>(List.of(
-            "-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED"));
+        final List<String> flags = new ArrayList<>(List.of("-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
         // Pass on the class data sharing archive that the synod script has given to this process.
         Stream.of(ProcessHandle.current().info().arguments().orElse(new String[0]))
             .filter(flag -> flag.matches("-XX:(SharedArchiveFile|AOTCache)=.*|-Xlog:(cds|aot).*"))
             .forEach(flags::add);
-        return JavaProcess.command(
-            flags, ClassPath.ofThisJvm(), SynodCommand.class.getName(), arguments.toArray(String[]::new));
+        // The script puts synod.jar first. A member needs nothing else, and only so does the archive fit on JDK 25.
+        final String first = ClassPath.ofThisJvm().split(File.pathSeparator, 2)[0];
+        final ProcessBuilder builder = first.endsWith("synod.jar") ? JavaProcess.jvm(flags, "-jar", first) :
+            JavaProcess.command(flags, ClassPath.ofThisJvm(), SynodCommand.class.getName());
+        builder.command().addAll(arguments);
+        return builder;
     }
 
     /** The address of one member, for a client that reads only from it. */
