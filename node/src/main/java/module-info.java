@@ -19,7 +19,6 @@ module io.synod.node
     exports io.synod.client.backup to io.synod.tools;
     exports io.synod.client.logs to io.synod.tools;
     exports io.synod.clock to io.synod.simulator;
-    exports io.synod.desk to io.synod.simulator;
     exports io.synod.environment to io.synod.simulator;
     exports io.synod.handle to io.synod.simulator, io.synod.tools;
     exports io.synod.http to io.synod.tools, io.synod.zookeeper;

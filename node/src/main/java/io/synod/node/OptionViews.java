@@ -2,7 +2,6 @@
 package io.synod.node;
 
 import io.synod.client.ClientTimes;
-import io.synod.desk.DeskConfig;
 import io.synod.environment.NodeEnvironment;
 import io.synod.http.MemberPages;
 import io.synod.journal.Durability;
@@ -22,6 +21,7 @@ import io.synod.retention.RetentionConfig;
 import io.synod.role.Limits;
 import io.synod.role.Timing;
 import io.synod.server.ClientLimits;
+import io.synod.server.DeskConfig;
 import io.synod.transport.aeron.TransportConfig;
 
 /**

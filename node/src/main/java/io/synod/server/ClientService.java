@@ -6,7 +6,6 @@ import java.util.function.LongSupplier;
 
 import org.agrona.DirectBuffer;
 
-import io.synod.desk.DeskConfig;
 import io.synod.feed.Selection;
 import io.synod.protocol.AppendRequest;
 import io.synod.protocol.Proposal;

@@ -3,7 +3,6 @@ package io.synod.server;
 
 import java.util.Objects;
 
-import io.synod.desk.DeskConfig;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.Proposal;

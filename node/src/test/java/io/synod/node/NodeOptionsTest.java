@@ -16,13 +16,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.client.ClientTimes;
-import io.synod.desk.DeskConfig;
 import io.synod.journal.Durability;
 import io.synod.options.OptionValues;
 import io.synod.protocol.ConfigException;
 import io.synod.replica.ReplicaConfig;
 import io.synod.role.Limits;
 import io.synod.role.Timing;
+import io.synod.server.DeskConfig;
 import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.aeron.TransportConfig;
 

@@ -11,7 +11,6 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-import io.synod.desk.DeskConfig;
 import io.synod.feed.Selection;
 import io.synod.feed.TimeSearch;
 import io.synod.fuzz.FuzzTarget;

@@ -8,7 +8,6 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-import io.synod.desk.DeskConfig;
 import io.synod.protocol.AppendRequest;
 import io.synod.quorum.Membership;
 import io.synod.replica.Replica;

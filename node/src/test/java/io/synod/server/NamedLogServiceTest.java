@@ -6,7 +6,6 @@ import java.util.Map;
 
 import org.junit.jupiter.api.Test;
 
-import io.synod.desk.DeskConfig;
 import io.synod.protocol.AppendRequest;
 import io.synod.quorum.Membership;
 import io.synod.replica.ReplicaConfig;

@@ -6,7 +6,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-import io.synod.desk.DeskConfig;
 import io.synod.memory.Memberships;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Proposal;

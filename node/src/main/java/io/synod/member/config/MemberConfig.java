@@ -3,10 +3,10 @@ package io.synod.member.config;
 
 import java.nio.file.Path;
 
-import io.synod.desk.DeskConfig;
 import io.synod.environment.NodeEnvironment;
 import io.synod.journal.JournalConfig;
 import io.synod.replica.ReplicaConfig;
+import io.synod.server.DeskConfig;
 import io.synod.transport.MemberIdentity;
 import io.synod.transport.aeron.ListenAddress;
 import io.synod.transport.aeron.MemberAddresses;

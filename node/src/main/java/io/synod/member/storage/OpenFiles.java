@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-import io.synod.desk.DeskConfig;
 import io.synod.journal.SharedDescriptors;
+import io.synod.server.DeskConfig;
 
 /**
  * Tracks this process's file descriptors. Each client uses one, for the socket on which responses are sent to it. Some

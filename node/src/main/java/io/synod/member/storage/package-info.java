@@ -2,7 +2,7 @@
 /**
  * A member's use of its files: syncs and reads the journal, and writes snapshots.
  * <p>
- * May import: environment, member.config, member.metrics, retention, feed, runtime, desk, and the modules that this
+ * May import: environment, member.config, member.metrics, retention, feed, runtime, server, and the modules that this
  * module depends on.
  */
 @Internal

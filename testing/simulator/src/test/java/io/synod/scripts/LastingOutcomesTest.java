@@ -12,7 +12,6 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-import io.synod.desk.DeskConfig;
 import io.synod.protocol.AppendRequest;
 import io.synod.protocol.CommandList;
 import io.synod.protocol.Rejection;
@@ -20,6 +19,7 @@ import io.synod.quorum.Membership;
 import io.synod.replica.Replica;
 import io.synod.replica.ReplicaConfig;
 import io.synod.server.ClientService;
+import io.synod.server.DeskConfig;
 import io.synod.server.Feeds;
 import io.synod.server.MemberServices;
 import io.synod.server.ResponseLinks;

@@ -13,7 +13,6 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-import io.synod.desk.DeskConfig;
 import io.synod.feed.FeedTable;
 import io.synod.feed.Selection;
 import io.synod.protocol.AppendRequest;
@@ -24,6 +23,7 @@ import io.synod.quorum.Membership;
 import io.synod.replica.Replica;
 import io.synod.replica.ReplicaConfig;
 import io.synod.server.ClientService;
+import io.synod.server.DeskConfig;
 import io.synod.server.Feeds;
 import io.synod.server.MemberServices;
 import io.synod.server.ResponseLinks;

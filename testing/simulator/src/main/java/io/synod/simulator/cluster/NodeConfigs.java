@@ -4,7 +4,6 @@ package io.synod.simulator.cluster;
 import java.util.stream.IntStream;
 
 import io.synod.applier.ApplierMailbox;
-import io.synod.desk.DeskConfig;
 import io.synod.journal.Durability;
 import io.synod.journal.JournalConfig;
 import io.synod.member.config.Activation;
@@ -14,6 +13,7 @@ import io.synod.member.config.Tuning;
 import io.synod.protocol.MemberSet;
 import io.synod.replica.ReplicaConfig;
 import io.synod.role.Limits;
+import io.synod.server.DeskConfig;
 import io.synod.simulator.plan.DiskOptions;
 import io.synod.simulator.plan.SimOptions;
 import io.synod.simulator.plan.SimRandom;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.desk;
+package io.synod.server;
 
 import io.synod.protocol.ConfigException;
 
