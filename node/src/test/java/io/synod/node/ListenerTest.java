@@ -27,11 +27,11 @@ import io.synod.Message;
 import io.synod.ReplicatedStateMachine;
 import io.synod.Start;
 import io.synod.StateMachineFault;
-import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.retention.RetentionConfig;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -139,14 +139,9 @@ final class ListenerTest
         assertEquals(List.of("c"), heard);
     }
 
-    /** A second subscription to the name, which reads nothing, starts at the saved position. */
     private long savedPosition()
     {
-        try (Subscription probe = bus.node.subscribe("billing", Start.beginning(), Bus.IGNORE))
-        {
-            TestCluster.await("looked up", () -> probe.poll(0) == 0 && probe.isServed());
-            return probe.nextSequence();
-        }
+        return assertDoesNotThrow(() -> bus.node.admin().subscriptions(Bus.LONG)).orElseThrow().get(0).nextSequence();
     }
 
     @ParameterizedTest

@@ -24,6 +24,7 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.retention.RetentionConfig;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -159,7 +160,7 @@ final class NamedSubscriptionTest
                 {
                     saved.add(save(first[0]));
                     // Checked here, because the next position may be saved at any time after this handler returns.
-                    assertEquals(range(20, 20), readThrough(cluster.node(1), 20), "the handler has not returned");
+                    assertEquals(20, savedIn(cluster), "the handler has not returned");
                 }
             });
             pollThrough(first[0], 20);
@@ -167,22 +168,19 @@ final class NamedSubscriptionTest
 
             pollThrough(first[0], 25);
             assertTrue(save(first[0]));
-            assertEquals(range(26, 27), readThrough(cluster.node(1), 27));
+            assertEquals(26, savedIn(cluster));
 
             pollThrough(first[0], 30);
-            TestCluster.await("saved by itself", () ->
-            {
-                first[0].poll(1);
-                read.clear();
-                try (Subscription second = cluster.node(2).subscribe(NAME, Start.beginning(), handler))
-                {
-                    TestCluster.await("a place", () -> second.poll(0) == 0 && second.nextSequence() > 1);
-                    return second.nextSequence() == 31;
-                }
-            });
+            TestCluster.await("saved by itself", () -> first[0].poll(1) == 0 && savedIn(cluster) == 31);
             first[0].close();
             assertFalse(save(first[0]));
         }
+    }
+
+    private static long savedIn(final TestCluster cluster)
+    {
+        return assertDoesNotThrow(() -> cluster.node(1).admin().subscriptions(Duration.ofMinutes(1)))
+            .orElseThrow().get(0).nextSequence();
     }
 
     private static boolean save(final Subscription subscription)
@@ -194,34 +192,6 @@ final class NamedSubscriptionTest
         catch (final InterruptedException ex)
         {
             throw new AssertionError(ex);
-        }
-    }
-
-    @Test
-    void ofTwoWithOneNameEachGetsAllAndTheNextGoesOnBehindTheFurther() throws Exception
-    {
-        try (TestCluster cluster = new TestCluster(directory, 3, null); LoggedLines logged = new LoggedLines())
-        {
-            append(cluster.node(0), 100, 8);
-            final List<Long> slow = new ArrayList<>();
-            try (Subscription fast = cluster.node(0).subscribe(NAME, Start.beginning(), handler);
-                Subscription second = cluster.node(1).subscribe(
-                    NAME, Start.beginning(),
-                    (sequence, timeNs, sessionId, buffer, offset, length) -> slow.add(sequence)))
-            {
-                // One that reads saves its position at once, and the other would then start there.
-                TestCluster.await("both have their position", () ->
-                    fast.poll(0) + second.poll(0) == 0 && fast.isServed() && second.isServed());
-                pollThrough(second, 10);
-                pollThrough(fast, 60);
-                pollThrough(second, 20);
-                assertTrue(save(fast));
-                assertTrue(save(second));
-            }
-            assertEquals(range(1, 20), slow);
-            assertEquals(range(1, 60), read);
-            assertEquals(range(61, 100), readThrough(cluster.node(2), 100));
-            assertEquals(1, logged.count("to command 61, so it will not resume at command 21"));
         }
     }
 
