@@ -258,6 +258,12 @@
                 <version>${aeron.version}</version>
             </dependency>
             <dependency>
+                <!-- Chronicle's libraries bring an older one than the services need. -->
+                <groupId>org.ow2.asm</groupId>
+                <artifactId>asm</artifactId>
+                <version>${asm.version}</version>
+            </dependency>
+            <dependency>
                 <groupId>org.hdrhistogram</groupId>
                 <artifactId>HdrHistogram</artifactId>
                 <version>${hdrhistogram.version}</version>

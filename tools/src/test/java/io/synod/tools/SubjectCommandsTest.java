@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Subjects on the command line, through a backup and a restore, and beside release 1.0.0. */
+/** Subjects on the command line, and through a backup and a restore. */
 @Tag("once")
 @Tag("slow")
 @Timeout(value = 15, threadMode = Timeout.ThreadMode.SEPARATE_THREAD, unit = TimeUnit.MINUTES)

@@ -194,6 +194,6 @@ final class ApiPageTest
             Files.writeString(PAGE, generated);
         }
         assertEquals(generated.toString(), Files.readString(PAGE), "docs/reference/api.md is out of date. " +
-            "Regenerate it: ./mvnw test -pl tools -am -Dtest=ApiPageTest -Dsynod.regenerate=true");
+            "Regenerate it: ./mvnw test -pl testing/rules -am -Dtest=ApiPageTest -Dsynod.regenerate=true");
     }
 }
