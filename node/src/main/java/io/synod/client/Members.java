@@ -34,7 +34,6 @@ public final class Members
     private int maxCommandLength;
     private int maxInFlight;
     private int wideWindow;
-    private long sessionTimeoutNs;
     private boolean isJournalFull;
     private boolean takesSubjects;
     private boolean checksPositions;
@@ -266,7 +265,6 @@ public final class Members
             maxCommandLength = state.maxCommandLength();
             maxInFlight = state.maxInFlight();
             wideWindow = state.wideWindow();
-            sessionTimeoutNs = state.sessionTimeoutNs();
             takesSubjects = state.takesSubjects();
             checksPositions = state.checksPositions();
         }
@@ -555,11 +553,6 @@ public final class Members
     public int maxInFlight()
     {
         return maxInFlight;
-    }
-
-    long sessionTimeoutNs()
-    {
-        return sessionTimeoutNs;
     }
 
     /** The leader's {@link MemberState#wideWindow}. */
