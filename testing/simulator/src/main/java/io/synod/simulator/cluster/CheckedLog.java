@@ -47,7 +47,7 @@ final class CheckedLog extends TruncatableJournal
     private boolean truncateAndCheck(final Runnable truncation, final long neededPosition)
     {
         final RetentionLimits altered = member.snapshots.altered();
-        final WrongClocks clocks = member.cluster.nodes.clocks;
+        final LeaderTimeCheck clocks = member.cluster.nodes.clocks;
         final long keptFrom = altered == null ? Long.MAX_VALUE : altered.firstSlotNeeded(
             parts.replica, parts.journal, clocks == null ? parts.replica.timeNs() : clocks.latestNs());
         final long before = firstSlotKept();

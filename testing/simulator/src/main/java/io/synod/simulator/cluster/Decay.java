@@ -159,14 +159,6 @@ public final class Decay
         return member.isAlive() && member.replica().view().stagedThrough() != Slot.NONE;
     }
 
-    /** Whether a member has a damaged entry of which no peer has a copy. */
-    static boolean isAnyLost(final SimCluster cluster)
-    {
-        return cluster.members.stream().anyMatch(member -> member.isAlive() &&
-            member.disk.journal().mapped.repairs().nextDamaged(Slot.FIRST) != Slot.NONE &&
-            member.disk.journal().mapped.repairs().isNoCopy());
-    }
-
     private static void readAll(final SimMember member)
     {
         for (long slot = member.disk.journal().firstSlotKept(); slot <= member.replica().decidedThrough(); slot++)

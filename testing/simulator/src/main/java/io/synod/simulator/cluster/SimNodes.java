@@ -32,7 +32,7 @@ public final class SimNodes
     public final List<SimNode> all = new ArrayList<>();
     public final List<SimCluster> logs = new ArrayList<>();
     /** Null unless the run checks the leaders' time. */
-    public WrongClocks clocks;
+    public LeaderTimeCheck clocks;
     private int incarnations;
     private long connections;
 

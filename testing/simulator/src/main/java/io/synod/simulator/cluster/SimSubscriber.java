@@ -9,6 +9,7 @@ import org.agrona.DirectBuffer;
 
 import io.synod.CommandHandler;
 import io.synod.client.SubscriberCore;
+import io.synod.protocol.Slot;
 import io.synod.simulator.check.Violation;
 import io.synod.simulator.plan.ClientOptions;
 import io.synod.simulator.plan.SimRandom;
@@ -146,7 +147,7 @@ final class SimSubscriber extends SimPolled implements CommandHandler
             links.crash();
             start(first);
         }
-        else if (isDone && core.isDamaged() && Decay.isAnyLost(clients.cluster))
+        else if (isDone && core.isDamaged() && isAnyEntryLost())
         {
             // The last copy has decayed. An application gets an error, and may choose to continue after the command.
             links.crash();
@@ -186,5 +187,13 @@ final class SimSubscriber extends SimPolled implements CommandHandler
     public boolean keepsFeed()
     {
         return true;
+    }
+
+    /** Whether a member has a damaged entry of which no peer has a copy. */
+    private boolean isAnyEntryLost()
+    {
+        return clients.cluster.members.stream().anyMatch(member -> member.isAlive() &&
+            member.disk.journal().mapped.repairs().nextDamaged(Slot.FIRST) != Slot.NONE &&
+            member.disk.journal().mapped.repairs().isNoCopy());
     }
 }

@@ -18,7 +18,7 @@ import io.synod.simulator.plan.SimRandom;
  * <li>T2: while a log has clients, it is never behind by more than the bound. So nothing looks older than it is.
  * </ul>
  */
-public final class WrongClocks
+public final class WrongClocks implements LeaderTimeCheck
 {
     /** The true time at the start of a run, in 2024. */
     private static final long START_NS = TimeUnit.DAYS.toNanos(20_000);
@@ -56,8 +56,8 @@ public final class WrongClocks
         return START_NS + nodes.events.nowNs();
     }
 
-    /** The latest time by which a command may expire now. */
-    long latestNs()
+    @Override
+    public long latestNs()
     {
         return trueNs() + boundNs;
     }
@@ -74,8 +74,8 @@ public final class WrongClocks
         return all[memberId].wrongByNs;
     }
 
-    /** Called after each step of a replica. */
-    void check(final SimMember member)
+    @Override
+    public void check(final SimMember member)
     {
         final ClusterClock clock = member.node.running.storage.clock();
         final Replica replica = member.replica();

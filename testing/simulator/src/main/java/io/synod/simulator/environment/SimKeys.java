@@ -16,7 +16,7 @@ import io.synod.transport.keys.Sessions;
  * Encrypts the members' frames with the production {@link Sessions}. A member loses its encryption sessions when it
  * crashes. Handshake messages suffer the same network faults as frames, and tampered copies of datagrams are injected.
  */
-final class SimKeys extends SimPart
+public final class SimKeys extends SimPart implements FrameCipher
 {
     /** Stands in for an Aeron status message, which shows a sender that its session is alive. Every frame is longer. */
     private static final byte[] STATUS = {0};
@@ -29,7 +29,7 @@ final class SimKeys extends SimPart
     /** The sessions of each member; null while the member is down. */
     private final Sessions[] sessions;
 
-    SimKeys(final SimOptions options, final EventQueue events, final SimNetwork network)
+    public SimKeys(final SimOptions options, final EventQueue events, final SimNetwork network)
     {
         super(options, events, new SimRandom(options.seed(), "keys"));
         this.network = network;
@@ -37,13 +37,14 @@ final class SimKeys extends SimPart
         Arrays.setAll(sessions, memberId -> new Sessions(keys));
     }
 
-    void onStartOrCrash(final int memberId, final boolean isAlive)
+    @Override
+    public void onStartOrCrash(final int memberId, final boolean isAlive)
     {
         sessions[memberId] = isAlive ? new Sessions(keys) : null;
     }
 
-    /** Encrypts and sends a frame, or drops it if the handshake with the receiver is not complete. */
-    void send(final int from, final int to, final byte[] frame)
+    @Override
+    public void send(final int from, final int to, final byte[] frame)
     {
         if (sessions[from].seal(ByteBuffer.wrap(frame), address(to), socket(from), buffer, events.nowNs()))
         {
@@ -51,8 +52,8 @@ final class SimKeys extends SimPart
         }
     }
 
-    /** Decrypts a datagram, and returns its frame; null if it contains none. */
-    byte[] open(final int from, final int to, final byte[] datagram)
+    @Override
+    public byte[] open(final int from, final int to, final byte[] datagram)
     {
         if (sessions[to] == null)
         {

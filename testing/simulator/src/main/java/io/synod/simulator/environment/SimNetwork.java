@@ -33,7 +33,7 @@ public final class SimNetwork extends SimPart
     private final Receiver receiver;
     private final boolean[][] isUp;
     /** Null if frames are not encrypted. */
-    private SimKeys keys;
+    private FrameCipher keys;
     /** Null if links have unlimited bandwidth. */
     private SimPipes pipes;
     private boolean isMeasured;
@@ -94,9 +94,9 @@ public final class SimNetwork extends SimPart
     }
 
     /** Encrypts all frames. Call this before the first frame is sent. */
-    public void useKeys()
+    public void useKeys(final FrameCipher cipher)
     {
-        keys = new SimKeys(options, events, this);
+        keys = cipher;
     }
 
     /**

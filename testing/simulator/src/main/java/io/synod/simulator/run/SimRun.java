@@ -20,7 +20,6 @@ import io.synod.simulator.environment.SimNetwork;
 import io.synod.simulator.plan.FaultPlan;
 import io.synod.simulator.plan.SimOptions;
 import io.synod.simulator.plan.SimRandom;
-import io.synod.simulator.workload.SimSeeker;
 
 /**
  * One simulation run of a cluster, in two phases. In the safety phase anything may fail, but no invariant may break. In
@@ -72,30 +71,8 @@ public final class SimRun
         return run(options, isKept, lines, cluster -> {});
     }
 
-    /** Runs with an operator who, once the faults have ended, enlarges the full disks that truncation cannot free. */
-    public static SimReport runWithSpareSpace(final SimOptions options)
-    {
-        return run(options, number -> true, null,
-            cluster -> cluster.events.after(options.safetyNs(), () -> enlargeDisks(cluster)));
-    }
-
-    private static void enlargeDisks(final SimCluster cluster)
-    {
-        cluster.members.stream().filter(SimMember::isAlive)
-            .forEach(member -> member.disk.enlargeIfAllIsNeeded(member.replica().decidedThrough()));
-        cluster.events.after(cluster.options.timing().leaderTimeoutNs(), () -> enlargeDisks(cluster));
-    }
-
-    /**
-     * Runs a seed with one more client, a {@link SimSeeker}, which asks at which sequence a subscription would start.
-     */
-    public static SimReport runWithSeeker(final long seed)
-    {
-        return run(SimOptions.draw(seed), number -> true, null,
-            cluster -> cluster.clients.add(new SimSeeker(cluster.clients, new SimRandom(seed, "seeker"))));
-    }
-
-    static SimReport run(
+    /** Like {@link #run(SimOptions, IntPredicate, Consumer)}, and lets {@code setUp} add to the new cluster. */
+    public static SimReport run(
         final SimOptions options,
         final IntPredicate isKept,
         final Consumer<String> lines,

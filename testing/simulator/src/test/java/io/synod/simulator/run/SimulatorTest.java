@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.synod.simulator.cluster.SimReport;
+import io.synod.simulator.environment.SimKeys;
 import io.synod.simulator.plan.SimOptions;
 import io.synod.testkit.LongForm;
 
@@ -165,6 +166,7 @@ final class SimulatorTest
 
     private static SimReport runWithKeys(final long seed)
     {
-        return SimRun.run(SimOptions.draw(seed), number -> true, null, cluster -> cluster.network.useKeys());
+        return SimRun.run(SimOptions.draw(seed), number -> true, null,
+            cluster -> cluster.network.useKeys(new SimKeys(cluster.options, cluster.events, cluster.network)));
     }
 }
