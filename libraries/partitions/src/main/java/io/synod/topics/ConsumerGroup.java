@@ -194,9 +194,9 @@ public final class ConsumerGroup
         final OrderedLog log = topic.partitionLog(entry.partition());
         try
         {
-            if (!PositionChecks.await(log, entry.offset().position(), TimeUnit.SECONDS.toNanos(Futures.TIMEOUT_S)))
+            if (!PositionChecks.await(log, entry.offset().position(), TimeUnit.SECONDS.toNanos(Failures.TIMEOUT_S)))
             {
-                throw Futures.failure("check partition " + entry.partition() + " for " + this, new TimeoutException());
+                throw Failures.of("check partition " + entry.partition() + " for " + this, new TimeoutException());
             }
             return Optional.empty();
         }
@@ -256,7 +256,7 @@ public final class ConsumerGroup
         final StoredGroups found = read("join");
         if (!found.kafkaMembers(keys).members().isEmpty())
         {
-            throw Futures.failure("join " + this, GroupMember.usedByKafkaClients());
+            throw Failures.of("join " + this, GroupMember.usedByKafkaClients());
         }
         final Set<Integer> stored =
             found.offsets().stream().map(StoredGroups.Entry::partition).collect(Collectors.toSet());

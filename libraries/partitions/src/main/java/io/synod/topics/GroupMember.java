@@ -175,7 +175,7 @@ final class GroupMember
             Causes.unwrapAll(thrown) instanceof StoreException refused && refused.refusal() == Refusal.NO_LEASE;
         if (!isLeaseOver && !Causes.reasonOf(thrown).isTransient())
         {
-            throw Futures.failure("consume " + topic + " in the group '" + keys.group() + "'", thrown);
+            throw Failures.of("consume " + topic + " in the group '" + keys.group() + "'", thrown);
         }
     }
 

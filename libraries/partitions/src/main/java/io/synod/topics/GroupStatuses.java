@@ -15,6 +15,7 @@ import io.synod.Consistency;
 import io.synod.LogPosition;
 import io.synod.OrderedLog;
 import io.synod.store.Store;
+import io.synod.support.Futures;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.GroupOffset;
 import io.synod.topics.format.StoredGroups;

@@ -23,6 +23,7 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.failure.SynodFailure;
 import io.synod.spi.PartitionMarks;
+import io.synod.support.Futures;
 import io.synod.topics.format.LeaderEpochs;
 import io.synod.topics.format.TopicLogs;
 
@@ -162,7 +163,7 @@ final class KnownPartitions
         final Throwable cause = failure;
         if (cause != null)
         {
-            throw Futures.failure("look up the partitions of the topic '" + names.topic() + "'", cause);
+            throw Failures.of("look up the partitions of the topic '" + names.topic() + "'", cause);
         }
     }
 

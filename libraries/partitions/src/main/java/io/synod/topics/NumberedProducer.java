@@ -178,7 +178,7 @@ public final class NumberedProducer<T> implements AutoCloseable
         }
         catch (final ExecutionException ex)
         {
-            throw Futures.failure("send to the " + topic + " after an earlier failure", ex);
+            throw Failures.of("send to the " + topic + " after an earlier failure", ex);
         }
         if (partitions.all().size() < topic.partitions())
         {
@@ -226,7 +226,7 @@ public final class NumberedProducer<T> implements AutoCloseable
         final Throwable cause = Causes.unwrapAll(thrown);
         final Throwable explained = cause instanceof SynodException ended ? topic.explained(ended) : cause;
         failure.compareAndSet(null,
-            Futures.unseenFailure("send to the " + topic + " after an earlier failure", explained));
+            Failures.ofUnseen("send to the " + topic + " after an earlier failure", explained));
         return explained;
     }
 

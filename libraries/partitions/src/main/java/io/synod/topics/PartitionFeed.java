@@ -379,7 +379,7 @@ final class PartitionFeed implements RecordSink
         {
             if (!Causes.reasonOf(ex).isTransient())
             {
-                throw Futures.failure("find the end of partition " + assignment.partition() + " of " + topic, ex);
+                throw Failures.of("find the end of partition " + assignment.partition() + " of " + topic, ex);
             }
         }
     }

@@ -187,9 +187,9 @@ final class PartitionProducers
         };
         try (Subscription reader = log.subscribe(Start.sequence(sequence), handler))
         {
-            if (reader.poll(1, Duration.ofSeconds(Futures.TIMEOUT_S)) == 0)
+            if (reader.poll(1, Duration.ofSeconds(Failures.TIMEOUT_S)) == 0)
             {
-                throw Futures.failure(action(), new TimeoutException());
+                throw Failures.of(action(), new TimeoutException());
             }
         }
         catch (final LogTruncatedException ex)
@@ -228,9 +228,9 @@ final class PartitionProducers
                 {
                     throw new InterruptedException();
                 }
-                if (System.nanoTime() - startNs > TimeUnit.SECONDS.toNanos(Futures.TIMEOUT_S))
+                if (System.nanoTime() - startNs > TimeUnit.SECONDS.toNanos(Failures.TIMEOUT_S))
                 {
-                    throw Futures.failure(action(), new TimeoutException());
+                    throw Failures.of(action(), new TimeoutException());
                 }
                 Subscription.awaitAny(List.of(reader), Duration.ofSeconds(1));
             }

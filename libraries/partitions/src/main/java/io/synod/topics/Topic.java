@@ -295,18 +295,18 @@ public final class Topic implements DeadLetter.Target
 
     private CompletableFuture<PartitionEnd> endOf(final int partition)
     {
-        return PartitionEnd.of(partitionLog(partition), Duration.ofSeconds(Futures.TIMEOUT_S));
+        return PartitionEnd.of(partitionLog(partition), Duration.ofSeconds(Failures.TIMEOUT_S));
     }
 
     <R> R await(final Supplier<CompletableFuture<R>> request, final String action) throws InterruptedException
     {
         try
         {
-            return request.get().get(Futures.TIMEOUT_S, TimeUnit.SECONDS);
+            return request.get().get(Failures.TIMEOUT_S, TimeUnit.SECONDS);
         }
         catch (final ExecutionException | TimeoutException ex)
         {
-            throw explained(Futures.failure(action, ex));
+            throw explained(Failures.of(action, ex));
         }
         catch (final SynodException ex)
         {

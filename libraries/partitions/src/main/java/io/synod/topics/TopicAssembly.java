@@ -20,6 +20,7 @@ import io.synod.store.Condition;
 import io.synod.store.Store;
 import io.synod.store.Txn;
 import io.synod.support.Causes;
+import io.synod.support.Futures;
 import io.synod.topics.format.GroupOffset;
 import io.synod.topics.format.StoredGroups;
 import io.synod.topics.format.TopicLogs;

@@ -12,6 +12,7 @@ import io.synod.LogOptions;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.store.Txn;
+import io.synod.support.Futures;
 import io.synod.topics.format.TopicLogs;
 import io.synod.topics.format.TopicParts;
 

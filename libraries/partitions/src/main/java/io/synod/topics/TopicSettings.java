@@ -10,6 +10,7 @@ import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.messaging.TargetRetention;
 import io.synod.spi.PartitionMarks;
+import io.synod.support.Futures;
 import io.synod.topics.compaction.Compaction;
 import io.synod.topics.format.TopicLogs;
 import io.synod.topics.format.TopicParts;

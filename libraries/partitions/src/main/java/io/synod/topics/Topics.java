@@ -23,6 +23,7 @@ import io.synod.messaging.TargetRetention;
 import io.synod.spi.ExistingLogs;
 import io.synod.spi.PartitionMarks;
 import io.synod.support.Causes;
+import io.synod.support.Futures;
 import io.synod.topics.compaction.Compaction;
 import io.synod.topics.compaction.CompactionConfigs;
 import io.synod.topics.format.GroupKeys;

@@ -105,7 +105,7 @@ final class TransformHandler<T> implements Consumer<List<TopicRecord<T>>>
         {
             if (!Causes.reasonOf(ex).isTransient() && !(ex.getCause() instanceof RejectedExecutionException))
             {
-                throw stopFor(Futures.failure("append the outputs for the " + input, ex));
+                throw stopFor(Failures.of("append the outputs for the " + input, ex));
             }
             giveUpIfClosed();
             LockSupport.parkNanos(RETRY_NS);

@@ -115,14 +115,14 @@ final class TrimPoint implements CommandHandler
     {
         try
         {
-            if (subscription.poll(limit, Duration.ofSeconds(Futures.TIMEOUT_S)) == 0)
+            if (subscription.poll(limit, Duration.ofSeconds(Failures.TIMEOUT_S)) == 0)
             {
-                throw Futures.failure("read the records that remain", new TimeoutException());
+                throw Failures.of("read the records that remain", new TimeoutException());
             }
         }
         catch (final InterruptedException ex)
         {
-            throw Futures.failure("read the records that remain", ex);
+            throw Failures.of("read the records that remain", ex);
         }
     }
 

@@ -26,6 +26,7 @@ import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.support.Causes;
+import io.synod.support.Futures;
 import io.synod.testing.LocalCluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;

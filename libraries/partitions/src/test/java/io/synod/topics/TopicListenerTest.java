@@ -45,6 +45,7 @@ import io.synod.Start;
 import io.synod.failure.Reason;
 import io.synod.node.SynodClient;
 import io.synod.support.Causes;
+import io.synod.support.Futures;
 import io.synod.testing.LocalCluster;
 import io.synod.testkit.Steady;
 

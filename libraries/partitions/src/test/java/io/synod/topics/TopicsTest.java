@@ -32,6 +32,7 @@ import io.synod.messaging.AtomicAppender;
 import io.synod.node.SynodClient;
 import io.synod.store.Store;
 import io.synod.support.Causes;
+import io.synod.support.Futures;
 import io.synod.testing.LocalCluster;
 import io.synod.testkit.Steady;
 import io.synod.topics.format.TopicLogs;

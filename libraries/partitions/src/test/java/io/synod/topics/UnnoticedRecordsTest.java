@@ -141,7 +141,7 @@ final class UnnoticedRecordsTest
                 return super.getMessage();
             }
         };
-        assertEquals(Reason.UNKNOWN_OUTCOME, Futures.unseenFailure("send", later).reason());
+        assertEquals(Reason.UNKNOWN_OUTCOME, Failures.ofUnseen("send", later).reason());
         assertEquals(0, reads.get());
     }
 

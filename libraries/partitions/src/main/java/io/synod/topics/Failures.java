@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.topics;
 
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 
 import io.synod.OrderedLog;
@@ -11,17 +9,17 @@ import io.synod.UnknownOutcomeException;
 import io.synod.failure.Reason;
 import io.synod.support.Causes;
 
-/** Combines the futures of requests to the cluster, and converts their failures. */
-final class Futures
+/** Converts the failures of requests to the cluster. */
+final class Failures
 {
     /** The timeout of a blocking request, as for {@link OrderedLog#subscribe(Start, CommandHandler)}. */
     static final long TIMEOUT_S = 30;
 
-    private Futures()
+    private Failures()
     {
     }
 
-    static SynodException failure(final String action, final Throwable thrown)
+    static SynodException of(final String action, final Throwable thrown)
     {
         final Throwable cause = Causes.unwrapAll(thrown);
         if (cause instanceof TimeoutException)
@@ -33,19 +31,12 @@ final class Futures
     }
 
     /**
-     * Like {@link #failure}, for a record's failure that the application may not have seen. Reading the message of an
+     * Like {@link #of}, for a record's failure that the application may not have seen. Reading the message of an
      * unknown outcome could count as seeing it.
      */
-    static SynodException unseenFailure(final String action, final Throwable cause)
+    static SynodException ofUnseen(final String action, final Throwable cause)
     {
         return cause instanceof UnknownOutcomeException unknown ? new SynodException(unknown.reason(), "cannot " +
-            action + ": a record may be missing. Open the producer again, and resend", cause) : failure(action, cause);
-    }
-
-    /** Returns the futures' results in order. Fails if any future fails, but only after all have completed. */
-    static <T> CompletableFuture<List<T>> all(final List<CompletableFuture<T>> futures)
-    {
-        return CompletableFuture.allOf(futures.toArray(CompletableFuture[]::new))
-            .thenApply(done -> futures.stream().map(CompletableFuture::join).toList());
+            action + ": a record may be missing. Open the producer again, and resend", cause) : of(action, cause);
     }
 }
