@@ -100,7 +100,8 @@ final class KeysTest
             final String refusal = assertThrows(ConfigException.class, () -> auditor.append(new byte[1])).getMessage();
             assertTrue(refusal.startsWith("keys: 'auditor read' has no right to append"), refusal);
             assertThrows(ConfigException.class, auditor::newAppender);
-            assertThrows(ConfigException.class, () -> billing.subscribe(Start.beginning(), null));
+            assertThrows(ConfigException.class,
+                () -> billing.subscribe(Start.beginning(), (sequence, timeNs, session, buffer, offset, length) -> {}));
             assertEquals(2, node.append(new byte[1]).get());
         }
         assertEquals(Set.of(Sender.of(Party.client("billing", Party.Right.parse("append"))).owner(),

@@ -142,8 +142,8 @@ class ConfinedClientTest
     private static void assertIsKeptFromTheLog(final OrderedLog log)
     {
         assertThrows(ConfigException.class, log::newAppender);
-        final ConfigException refusal =
-            assertThrows(ConfigException.class, () -> log.subscribe(Start.beginning(), null));
+        final ConfigException refusal = assertThrows(ConfigException.class,
+            () -> log.subscribe(Start.beginning(), (sequence, timeNs, session, buffer, offset, length) -> {}));
         assertTrue(refusal.getMessage().contains("with the prefix 'billing/', not the log"), refusal::getMessage);
     }
 }
