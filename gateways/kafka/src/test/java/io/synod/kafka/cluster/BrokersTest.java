@@ -82,6 +82,8 @@ final class BrokersTest
             {
                 brokers.start();
                 brokers.registered().get();
+                assertTrue(brokers.store().get().store().get("brokers/0/epochs").get().isPresent(),
+                    "gateways of 1.1.0 would not list this one");
                 final long lease = leaseOf(store);
 
                 resumed = new CompletableFuture<>();
