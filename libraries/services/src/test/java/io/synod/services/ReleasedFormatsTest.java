@@ -49,6 +49,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 @Tag("jackson")
 class ReleasedFormatsTest
 {
+    static final Path UNSHAPED_NOTEBOOK = Path.of("src/test/resources/released/notebook-1.0.0.txt");
+
     private static final Path FILES = Path.of("src/test/resources/released");
 
     /** Enough for a hash of the whole state. */

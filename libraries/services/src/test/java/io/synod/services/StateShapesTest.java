@@ -239,7 +239,7 @@ class StateShapesTest
     private static Host<Notebooks.Storable> fromUnshapedSnapshot() throws IOException
     {
         final byte[] snapshot = Base64.getDecoder()
-            .decode(Files.readString(Path.of("src/test/resources/released/notebook-1.0.0.txt")).strip());
+            .decode(Files.readString(ReleasedFormatsTest.UNSHAPED_NOTEBOOK).strip());
         final Host<Notebooks.Storable> host = new Host<>(Service.of(Shown.class, Notebooks.Storable::new));
         host.activateUnshaped(host.service).service.restore(new ByteArrayInputStream(snapshot));
         assertArrayEquals(snapshot, host.snapshot());
