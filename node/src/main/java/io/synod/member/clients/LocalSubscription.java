@@ -127,17 +127,31 @@ public final class LocalSubscription extends WaitingSubscription implements Jour
         commands.wrap(entry.buffer(), entry.offset(), entry.length(), entry.firstSequence())
             .select(filter, cursor.nextSequence());
         int handed = 0;
-        while (handed < limit && !use.isClosing() && cursor.nextSequence() < entry.nextSequence())
+        while (handed < limit && !use.isClosing())
         {
-            if (commands.nextSelected())
+            if (!commands.nextSelected())
             {
-                cursor.moveTo(commands.sequence());
-                handed += deliver(limit - handed);
+                if (cursor.nextSequence() < entry.nextSequence())
+                {
+                    passCommand();
+                }
+                break;
             }
-            cursor.moveTo(commands.sequence() + 1);
-            mark.advance(commands.sequence() + 1, entry.timeNs());
+            if (filter != null)
+            {
+                // If the handler throws, the next poll starts at its command.
+                cursor.moveTo(commands.sequence());
+            }
+            handed += deliver(limit - handed);
+            passCommand();
         }
         return handed;
+    }
+
+    private void passCommand()
+    {
+        cursor.moveTo(commands.sequence() + 1);
+        mark.advance(commands.sequence() + 1, entry.timeNs());
     }
 
     /** Delivers the current command, or up to {@code limit} empty ones, and returns their number. */

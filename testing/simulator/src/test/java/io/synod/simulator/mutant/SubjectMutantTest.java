@@ -77,7 +77,9 @@ class SubjectMutantTest
             "role/Proposer.java",
             "(isOpen ? commandCount : 0);",
             "0;")
-            .and("return lastSequence();", "return nextSequence - 1 + commandCount;"),
+            .and("}\n        number(sessionId, firstRequestId, count);\n        return lastSequence();",
+                "}\n        number(sessionId, firstRequestId, count);\n" +
+                "        return nextSequence - 1 + commandCount;"),
         Mutant.of("A run forgets its own commands", "U1",
             "replica/ListOffers.java",
             "conditions.onAppended(list, at, size, before + ++count);",
