@@ -65,9 +65,6 @@ public interface Appender extends AutoCloseable
     /** The request's session closed before it was acknowledged, so its outcome is unknown. */
     long UNKNOWN = -6;
 
-    /** The request is too old: only the outcomes of recent requests are retained. */
-    long FORGOTTEN = -7;
-
     /**
      * Offers a command. It is sent no later than the next {@link #poll}, batched with other pending commands.
      *
@@ -111,15 +108,6 @@ public interface Appender extends AutoCloseable
     int poll(AckHandler handler);
 
     /**
-     * Returns the outcome of a request.
-     *
-     * @param requestId the id that {@link #offer} returned.
-     * @return the command's sequence; or {@link #PENDING}, {@link #UNKNOWN} or {@link #FORGOTTEN}; or the reason if it
-     *         was rejected after it had been offered.
-     */
-    long outcomeOf(long requestId);
-
-    /**
      * Returns whether commands can be offered now.
      *
      * @return true if a session is open and the leader is known.
@@ -137,7 +125,7 @@ public interface Appender extends AutoCloseable
     /**
      * Explains a code and what to do about it.
      *
-     * @param code a negative value from {@link #offer}, {@link #obstacle} or {@link #outcomeOf}.
+     * @param code a negative value from {@link #offer}, {@link #obstacle} or an {@link AckHandler}.
      * @return a sentence without a final period.
      */
     static String describe(final long code)
@@ -160,7 +148,6 @@ public interface Appender extends AutoCloseable
                 "doctor' shows which): free some, and pending commands are then appended";
             case (int)UNKNOWN ->
                 "the session closed before the command was acknowledged: it is in the log once, or not at all";
-            case (int)FORGOTTEN -> "the request is too old: only the outcomes of recent requests are retained";
             case (int)SESSION_LIMIT -> "the cluster already has limits.maxSessions open sessions: close some " +
                 "clients, wait for the sessions of dead clients to expire (sessionTimeout), or raise the limit";
             case (int)CONNECTION_LIMIT -> "the members have reached maxConnections or their limit of open files: " +

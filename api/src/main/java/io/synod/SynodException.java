@@ -84,7 +84,7 @@ public class SynodException extends IllegalStateException implements SynodFailur
             case (int)Appender.TOO_LONG -> Reason.TOO_LONG;
             case (int)Appender.CLOSED -> Reason.CLOSED;
             case (int)Appender.JOURNAL_FULL -> Reason.DISK_FULL;
-            case (int)Appender.UNKNOWN, (int)Appender.FORGOTTEN -> Reason.UNKNOWN_OUTCOME;
+            case (int)Appender.UNKNOWN -> Reason.UNKNOWN_OUTCOME;
             case (int)Appender.SESSION_LIMIT -> Reason.SESSION_LIMIT;
             case (int)Appender.CONNECTION_LIMIT -> Reason.CONNECTION_LIMIT;
             case (int)Appender.NO_STATE_MACHINE -> Reason.NO_STATE_MACHINE;

@@ -260,12 +260,6 @@ public final class ClientCore extends MemberCore
         return 1;
     }
 
-    /** As {@link Appender#outcomeOf}. */
-    public long outcomeOf(final long requestId)
-    {
-        return commands.outcomeOf(requestId);
-    }
-
     /** As {@link Appender#obstacle}. */
     public long obstacle()
     {

@@ -33,7 +33,6 @@ final class PendingCommands
     private final RequestWindow window;
     private final RequestSender sender;
     private final AnswerWindow answers;
-    private final Outcomes outcomes = new Outcomes();
     /** The view of an answer that the handler gets. It ends where the answer ends, and is emptied after the call. */
     private final UnsafeBuffer answer = new UnsafeBuffer(0, 0);
     /** Null unless the commands are a producer's. */
@@ -131,7 +130,6 @@ final class PendingCommands
         {
             return members.isJournalFull() ? Appender.JOURNAL_FULL : Appender.BACK_PRESSURED;
         }
-        outcomes.put(requestId, Appender.PENDING);
         if (expectsAnswer)
         {
             answers.expect(requestId);
@@ -160,7 +158,6 @@ final class PendingCommands
         }
         for (long requestId = firstId; requestId < firstId + count; requestId++)
         {
-            outcomes.put(requestId, Appender.PENDING);
             answers.markDone(requestId, nowNs);
         }
         sender.sendReady(maxCommandLength(), nowNs);
@@ -194,11 +191,6 @@ final class PendingCommands
         {
             window.tagNext(false);
         }
-    }
-
-    long outcomeOf(final long requestId)
-    {
-        return outcomes.get(requestId, window.firstRequestId(), window.nextRequestId());
     }
 
     int flush()
@@ -264,7 +256,6 @@ final class PendingCommands
             final long requestId = window.firstRequestId();
             window.removeFirst();
             sender.skipRemoved();
-            outcomes.put(requestId, reason);
             answers.markDone(requestId, nowNs);
             handler.onRefused(requestId, reason);
         }
@@ -336,14 +327,12 @@ final class PendingCommands
             reject(requestId, outcome);
             return;
         }
-        outcomes.put(requestId, outcome);
         handler.onAck(requestId, outcome, durability);
     }
 
     private void reject(final long requestId, final long rejection)
     {
         final long code = ClientCore.codeOf(rejection);
-        outcomes.put(requestId, code);
         if (Rejection.substitute(rejection) != 0)
         {
             handler.onReplaced(requestId, Rejection.substitute(rejection), code);
@@ -437,7 +426,6 @@ final class PendingCommands
         {
             final long requestId = window.firstRequestId();
             window.removeFirst();
-            outcomes.put(requestId, Appender.UNKNOWN);
             answers.markDone(requestId, nowNs);
             handler.onUnknown(requestId);
         }

@@ -306,7 +306,6 @@ final class ClientCoreTest
 
         assertEquals(List.of("1 unknown", "2 unknown", "3 unknown", "4 unknown", "5 refused: " + Appender.AFTER_GAP,
             "6 refused: " + Appender.AFTER_GAP), outcomes);
-        assertEquals(Appender.UNKNOWN, core.outcomeOf(1));
     }
 
     @Test
@@ -343,9 +342,9 @@ final class ClientCoreTest
         pass(1);
         assertEquals(List.of("0: append 50 1", "0: append 50 2"), said.take());
         core.onAcks(0, acks(7, 1, 11, 2));
-        assertEquals(Appender.PENDING, core.outcomeOf(5));
+        assertEquals(List.of(), outcomes.stream().filter(outcome -> outcome.startsWith("5 ")).toList());
         core.onAcks(0, acks(50, 1, 31, 2));
-        assertEquals(31, core.outcomeOf(5));
+        assertTrue(outcomes.contains("5 at 31"), outcomes.toString());
     }
 
     @Test
@@ -421,7 +420,6 @@ final class ClientCoreTest
         assertEquals(List.of("1: append 50 1"), said.take());
         core.onAcks(1, acks(50, 1, 15, 1));
         assertEquals(List.of("1 at 11", "2 at 12", "3 at 13", "4 at 14", "5 refused: -3", "6 at 15"), outcomes);
-        assertEquals(Appender.TOO_LONG, core.outcomeOf(5));
     }
 
     @Test

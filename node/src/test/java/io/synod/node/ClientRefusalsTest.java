@@ -206,10 +206,11 @@ final class ClientRefusalsTest
             assertEquals(limit, appender.maxCommandLength());
             assertEquals(Appender.TOO_LONG, appender.offer(COMMAND, 0, limit + 1));
             assertEquals(1, appender.offer(COMMAND, 0, limit));
+            final long[] acknowledged = new long[1];
             TestCluster.await("acknowledged", () ->
             {
-                appender.poll(TestCluster.NOBODY);
-                return appender.outcomeOf(1) == 1;
+                appender.poll((requestId, sequence, durability) -> acknowledged[0] = sequence);
+                return acknowledged[0] == 1;
             });
 
             final CompletableFuture<Long> refused = client.append(new byte[limit + 1]);

@@ -123,9 +123,13 @@ final class FailureReasonsTest
     @Test
     void everyCodeOfAnAppenderHasAReason()
     {
+        final long unassigned = -7;
         for (long code = Appender.NOT_CONNECTED; code >= Appender.REPLACED; code--)
         {
-            assertEquals(code != Appender.UNKNOWN && code != Appender.FORGOTTEN, SynodException.of(code).isRetrySafe());
+            if (code != unassigned)
+            {
+                assertEquals(code != Appender.UNKNOWN, SynodException.of(code).isRetrySafe());
+            }
         }
         assertThrows(IllegalArgumentException.class, () -> SynodException.of(Appender.PENDING));
         assertEquals(Optional.empty(), SynodException.failureOf(null));

@@ -145,8 +145,7 @@ final class RarePollingTest
             poller = Thread.currentThread();
             if (requestId > acknowledged)
             {
-                assertEquals(Appender.PENDING, appender.outcomeOf(requestId), "until a poll reports it");
-                assertTrue(appender.inFlight() > 0);
+                assertTrue(appender.inFlight() > 0, "until a poll reports it");
             }
             appender.poll(this);
             requestId = appender.offer(new UnsafeBuffer(new byte[] { 9 }), 0, 1);
@@ -157,7 +156,6 @@ final class RarePollingTest
         public void onAck(final long id, final long sequence, final Acknowledged durability)
         {
             assertSame(poller, Thread.currentThread());
-            assertEquals(sequence, appender.outcomeOf(id));
             acknowledged = id;
         }
 

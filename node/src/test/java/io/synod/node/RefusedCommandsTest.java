@@ -205,7 +205,6 @@ final class RefusedCommandsTest
 
             assertEquals(Reason.NOT_PERMITTED, reasonOfPoll(poll));
             assertEquals(Reason.LIMIT_REACHED, reasonOfPoll(poll));
-            assertEquals(Appender.NOT_PERMITTED, appender.outcomeOf(1));
         }
     }
 

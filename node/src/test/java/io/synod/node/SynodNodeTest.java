@@ -52,7 +52,6 @@ final class SynodNodeTest
                 assertEquals(expected[0], requestId);
                 assertEquals(expected[0]++, sequence);
                 assertEquals(Acknowledged.WRITTEN, durability);
-                assertEquals(sequence, appender.outcomeOf(requestId));
             });
             final List<Long> all = LongStream.rangeClosed(1, COMMANDS).boxed().toList();
             for (int i = 0; i < 3; i++)

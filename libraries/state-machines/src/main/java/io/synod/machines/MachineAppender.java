@@ -55,12 +55,6 @@ final class MachineAppender implements Appender
     }
 
     @Override
-    public long outcomeOf(final long requestId)
-    {
-        return appender.outcomeOf(requestId);
-    }
-
-    @Override
     public boolean isConnected()
     {
         return appender.isConnected();

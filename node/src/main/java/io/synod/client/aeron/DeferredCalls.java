@@ -40,7 +40,6 @@ final class DeferredCalls
     private Ack spare;
     private int outcomeCount;
     private int failureCount;
-    private long lastOutcomeId;
     private int answerCount;
     private long bytes;
 
@@ -99,19 +98,13 @@ final class DeferredCalls
         return failureCount;
     }
 
-    /** Whether this request's outcome is queued here. Outcomes arrive in the order of request ids, without gaps. */
-    boolean hasOutcome(final long requestId)
-    {
-        return requestId <= lastOutcomeId && requestId > lastOutcomeId - outcomeCount;
-    }
-
     /** The number of queries whose answer the application has not seen yet. */
     int answerCount()
     {
         return answerCount;
     }
 
-    private void addOutcome(final long requestId, final Consumer<AckHandler> call)
+    private void addOutcome(final Consumer<AckHandler> call)
     {
         calls.add((ackHandler, answerHandler) ->
         {
@@ -119,12 +112,11 @@ final class DeferredCalls
             call.accept(ackHandler);
         });
         outcomeCount++;
-        lastOutcomeId = requestId;
     }
 
-    private void addFailure(final long requestId, final Consumer<AckHandler> call)
+    private void addFailure(final Consumer<AckHandler> call)
     {
-        addOutcome(requestId, handler ->
+        addOutcome(handler ->
         {
             failureCount--;
             call.accept(handler);
@@ -192,25 +184,24 @@ final class DeferredCalls
             ack.durability = durability;
             calls.add(ack);
             outcomeCount++;
-            lastOutcomeId = requestId;
         }
 
         @Override
         public void onUnknown(final long requestId)
         {
-            addFailure(requestId, handler -> handler.onUnknown(requestId));
+            addFailure(handler -> handler.onUnknown(requestId));
         }
 
         @Override
         public void onRefused(final long requestId, final long reason)
         {
-            addFailure(requestId, handler -> handler.onRefused(requestId, reason));
+            addFailure(handler -> handler.onRefused(requestId, reason));
         }
 
         @Override
         public void onReplaced(final long requestId, final long sequence, final long reason)
         {
-            addFailure(requestId, handler -> handler.onReplaced(requestId, sequence, reason));
+            addFailure(handler -> handler.onReplaced(requestId, sequence, reason));
         }
 
         /** A conflict is a common result, so it must not allocate. The client's state is complete at this point. */
@@ -222,7 +213,7 @@ final class DeferredCalls
                 directAcks.onConflict(requestId, sequence);
                 return;
             }
-            addOutcome(requestId, handler -> handler.onConflict(requestId, sequence));
+            addOutcome(handler -> handler.onConflict(requestId, sequence));
         }
 
         @Override

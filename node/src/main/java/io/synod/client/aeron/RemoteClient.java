@@ -432,12 +432,6 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
     }
 
     @Override
-    public long outcomeOf(final long requestId)
-    {
-        return read((self, id) -> self.deferred.hasOutcome(id) ? PENDING : self.core.outcomeOf(id), requestId);
-    }
-
-    @Override
     public boolean isConnected()
     {
         return !use.isClosed() && core.isConnected();

@@ -12,7 +12,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-import io.synod.Appender;
+import io.synod.AckHandler;
+import io.synod.Acknowledged;
 import io.synod.client.ClientCore;
 import io.synod.client.ClientTimes;
 import io.synod.client.MemberLinks;
@@ -122,9 +123,23 @@ public final class SessionDoubtTest
             core.offer(new UnsafeBuffer(new byte[8]), 0, 8);
         }
         core.flush();
+        final List<Long> unknown = new ArrayList<>();
+        core.onTime(nowNs, new AckHandler()
+        {
+            @Override
+            public void onAck(final long requestId, final long sequence, final Acknowledged durability)
+            {
+            }
+
+            @Override
+            public void onUnknown(final long requestId)
+            {
+                unknown.add(requestId);
+            }
+        }, (queryId, sequence, buffer, offset, length) -> {});
         core.onSessionClosed(0, SESSION, SessionEnd.UNKNOWN);
 
-        assertEquals(Appender.UNKNOWN, core.outcomeOf(3));
+        assertEquals(List.of(1L, 2L, 3L), unknown);
     }
 
     @Test

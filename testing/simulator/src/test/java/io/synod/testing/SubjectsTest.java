@@ -263,13 +263,16 @@ class SubjectsTest
     void anAppenderReportsConflictsInOrderAndOffersWithoutAllocation() throws Exception
     {
         final UnsafeBuffer command = new UnsafeBuffer(new byte[8]);
-        final long[] conflicts = new long[2];
+        final long[] conflicts = new long[3];
+        final long[] acknowledged = new long[2];
         final AckHandler handler = new AckHandler()
         {
             @Override
             public void onAck(final long requestId, final long sequence, final Acknowledged durability)
             {
                 assertEquals(0, (requestId - 1) % 2);
+                acknowledged[0] = requestId;
+                acknowledged[1] = sequence;
             }
 
             @Override
@@ -277,6 +280,7 @@ class SubjectsTest
             {
                 conflicts[0]++;
                 conflicts[1] = sequence;
+                conflicts[2] = requestId;
             }
         };
         final ThreadMXBean threads = (ThreadMXBean)ManagementFactory.getThreadMXBean();
@@ -300,8 +304,9 @@ class SubjectsTest
                 {
                     appender.poll(handler);
                 }
-                assertEquals(conflicts[1], appender.outcomeOf(won));
-                assertEquals(Appender.CONFLICT, appender.outcomeOf(lost));
+                assertEquals(won, acknowledged[0]);
+                assertEquals(conflicts[1], acknowledged[1]);
+                assertEquals(lost, conflicts[2]);
             }
             assertEquals(300, conflicts[0]);
             assertEquals(0, least);

@@ -170,8 +170,6 @@ public final class SimClient extends SimPolled implements AckHandler
             "client {} has stored request {}, which it had offered before it saw a gap", clientId, requestId);
         clients.order.onAcknowledged(request.command(), sequence);
         acknowledged.add(new long[]{ request.command(), sequence });
-        Violation.check(core.outcomeOf(requestId) == sequence, "I14",
-            "the recorded outcome of request {} differs from the outcome that was reported", requestId);
     }
 
     @Override
@@ -179,9 +177,6 @@ public final class SimClient extends SimPolled implements AckHandler
     {
         next(requestId);
         behindGapThrough = requests.isEmpty() ? requestId : requests.peekLast().requestId();
-        Violation.check(
-            core.outcomeOf(requestId) == Appender.UNKNOWN, "I14",
-            "the recorded outcome of request {} differs from the outcome that was reported", requestId);
     }
 
     @Override
