@@ -24,6 +24,7 @@ import io.synod.session.SavedPositions;
 import io.synod.testkit.DirectCluster;
 import io.synod.transport.FrameChecksum;
 import io.synod.transport.MachineStep;
+import io.synod.transport.client.AnswerLimits;
 import io.synod.transport.client.BackupKind;
 import io.synod.transport.client.ClientIdentity;
 import io.synod.transport.client.MemberChange;
@@ -126,7 +127,8 @@ class ClientRequestsFuzzTest extends FuzzTarget
     {
         cluster = new DirectCluster(List.of(REPLICA));
         final Wires wires =
-            new Wires(id -> new ReplyEncoder(IDENTITY, 0, id, (head, headLength, body, offset, length) -> true));
+            new Wires(id -> new ReplyEncoder(IDENTITY, 0, id, (head, headLength, body, offset, length) -> true,
+                AnswerLimits.MAX_PART_LENGTH));
         final ClientService service = new ClientService(cluster.replica(0), DESK, wires, new NoFeeds(), status -> {});
         final RequestAdapter requests = new RequestAdapter(IDENTITY, 0, service);
         while (cluster.leader() != 0)

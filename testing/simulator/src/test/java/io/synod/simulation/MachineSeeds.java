@@ -26,7 +26,8 @@ public final class MachineSeeds
             ClientGroup.draw(List.of(new ClientGroup(2, Bank::randomQuery)), -seed, EACH),
             List.of(),
             Bank::text);
-        final Failure failure = new SeedTrial<>(seed, new MachineSettings(3, true, false, true, false), new Code<>(
+        final Failure failure = new SeedTrial<>(seed, new MachineSettings(3, true, false, true, false,
+            false), new Code<>(
             SlowBank::new,
             List.of(new Invariant<SlowBank>("money is neither made nor lost", bank -> bank.total() == Bank.TOTAL))),
             null, workload).run(number -> true, null);

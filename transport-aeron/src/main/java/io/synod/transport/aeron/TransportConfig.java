@@ -208,17 +208,6 @@ public record TransportConfig(
     }
 
     /**
-     * Returns a copy that uses an external media driver.
-     *
-     * @param directory the running driver's directory.
-     * @throws ConfigException if there are credentials, because an external driver would not use them.
-     */
-    public TransportConfig withExternalDriver(final String directory)
-    {
-        return withDriverDirectory(directory).withDriverMode(DriverMode.EXTERNAL);
-    }
-
-    /**
      * Returns a copy for additional clients of a media driver that was launched with this configuration. The copy has
      * no credentials, because that driver does the encryption.
      */
@@ -236,24 +225,10 @@ public record TransportConfig(
             datagramLength - SealedSockets.RESERVED_LENGTH);
     }
 
-    public TransportConfig withPeerTermLength(final int newPeerTermLength)
-    {
-        return new TransportConfig(driverMode, driverDirectory, newPeerTermLength, requestTermLength,
-            answersTermLength, commandsTermLength, mtuLength, loopbackMtuLength, socketBufferLength,
-            receiverWindowLength, keys, secret);
-    }
-
     public TransportConfig withRequestTermLength(final int newRequestTermLength)
     {
         return new TransportConfig(driverMode, driverDirectory, peerTermLength, newRequestTermLength,
             answersTermLength, commandsTermLength, mtuLength, loopbackMtuLength, socketBufferLength,
-            receiverWindowLength, keys, secret);
-    }
-
-    public TransportConfig withAnswersTermLength(final int newAnswersTermLength)
-    {
-        return new TransportConfig(driverMode, driverDirectory, peerTermLength, requestTermLength,
-            newAnswersTermLength, commandsTermLength, mtuLength, loopbackMtuLength, socketBufferLength,
             receiverWindowLength, keys, secret);
     }
 
@@ -264,32 +239,11 @@ public record TransportConfig(
             receiverWindowLength, keys, secret);
     }
 
-    public TransportConfig withMtuLength(final int newMtuLength)
-    {
-        return new TransportConfig(driverMode, driverDirectory, peerTermLength, requestTermLength,
-            answersTermLength, commandsTermLength, newMtuLength, loopbackMtuLength, socketBufferLength,
-            receiverWindowLength, keys, secret);
-    }
-
     public TransportConfig withLoopbackMtuLength(final int newLoopbackMtuLength)
     {
         return new TransportConfig(driverMode, driverDirectory, peerTermLength, requestTermLength,
             answersTermLength, commandsTermLength, mtuLength, newLoopbackMtuLength, socketBufferLength,
             receiverWindowLength, keys, secret);
-    }
-
-    public TransportConfig withSocketBufferLength(final int newSocketBufferLength)
-    {
-        return new TransportConfig(driverMode, driverDirectory, peerTermLength, requestTermLength,
-            answersTermLength, commandsTermLength, mtuLength, loopbackMtuLength, newSocketBufferLength,
-            receiverWindowLength, keys, secret);
-    }
-
-    public TransportConfig withReceiverWindowLength(final int newReceiverWindowLength)
-    {
-        return new TransportConfig(driverMode, driverDirectory, peerTermLength, requestTermLength,
-            answersTermLength, commandsTermLength, mtuLength, loopbackMtuLength, socketBufferLength,
-            newReceiverWindowLength, keys, secret);
     }
 
     /**

@@ -81,14 +81,10 @@ public final class ReplyEncoder implements ReplyOutbox
     private int clientVersion = ClientVersions.CURRENT;
     private final int maxWholeAnswer;
 
-    /** Creates an encoder for one member and one client. The connection id is not 0. */
-    public ReplyEncoder(
-        final ClientIdentity identity, final int memberId, final long connectionId, final LinkSink sink)
-    {
-        this(identity, memberId, connectionId, sink, AnswerLimits.MAX_PART_LENGTH);
-    }
-
-    /** Creates an encoder that splits state machine results longer than {@code maxWholeAnswer} bytes. */
+    /**
+     * Creates an encoder for one member and one client. The connection id is not 0. State machine results longer than
+     * {@code maxWholeAnswer} bytes are split.
+     */
     public ReplyEncoder(
         final ClientIdentity identity,
         final int memberId,

@@ -19,6 +19,7 @@ import io.synod.protocol.InvariantViolation;
 import io.synod.transport.client.RequestInbox;
 import io.synod.transport.driver.StreamIds;
 
+import static io.synod.transport.aeron.TransportConfigs.withExternalDriver;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -137,7 +138,7 @@ class ClientChannelsTest
         final MemberAddresses members = Sockets.members("127.0.0.1", 1);
         try (Member member = new Member(config, members, 0);
             Client client = new Client(
-                TransportDriver.launch(config.withExternalDriver(member.driver.directory()), error -> {}),
+                TransportDriver.launch(withExternalDriver(config, member.driver.directory()), error -> {}),
                 config, members, "127.0.0.1", 0))
         {
             assertEquals("aeron:ipc", client.channels.responseChannel(0));

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 import io.synod.transport.driver.RunningClock;
 
+import static io.synod.transport.aeron.TransportConfigs.withExternalDriver;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -49,7 +50,7 @@ class ClocksTest
     void aDriverAndItsClientsGoOnAfterAPauseOfAnHour()
     {
         try (TransportDriver driver = launch(TransportConfig.defaults());
-            TransportDriver client = launch(TransportConfig.defaults().withExternalDriver(driver.directory())))
+            TransportDriver client = launch(withExternalDriver(TransportConfig.defaults(), driver.directory())))
         {
             // Twice the second after which Aeron looks for the dead.
             for (int i = 0; i < 2; i++)
@@ -67,7 +68,7 @@ class ClocksTest
         final AtomicLong clientPausedNs = new AtomicLong();
         try (TransportDriver driver = launch(TransportConfig.defaults());
             TransportDriver client = TransportDriver.launch(
-                TransportConfig.defaults().withExternalDriver(driver.directory()),
+                withExternalDriver(TransportConfig.defaults(), driver.directory()),
                 () -> System.nanoTime() + clientPausedNs.get(), error -> {}))
         {
             assertTrue(client.aeron().asyncAddSubscription("aeron:ipc", 1) != 0);

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.InvariantViolation;
 
+import static io.synod.transport.aeron.TransportConfigs.withPeerTermLength;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -136,7 +137,7 @@ class PeerChannelsTest
     @Test
     void aPeerThatDoesNotReadHoldsBackNobodyElse()
     {
-        final TransportConfig config = CONFIG.withPeerTermLength(1 << 20);
+        final TransportConfig config = withPeerTermLength(CONFIG, 1 << 20);
         final MemberAddresses members = Sockets.members("127.0.0.1", 3);
         try (Member a = new Member(config, members, 0);
             Member b = new Member(config, members, 1);

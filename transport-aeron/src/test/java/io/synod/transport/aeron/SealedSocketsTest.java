@@ -29,6 +29,7 @@ import io.synod.transport.keys.Keys;
 import io.synod.transport.keys.Party;
 import io.synod.transport.keys.Party.Right;
 
+import static io.synod.transport.aeron.TransportConfigs.withPeerTermLength;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -322,7 +323,7 @@ final class SealedSocketsTest
         final MemberAddresses byRelay = MemberAddresses.parse(
             members.address(0) + ",1=127.0.0.1:" + members.address(2).port());
         // With longer terms, a slow path makes the sender change streams, and frames may then overtake each other.
-        final TransportConfig oneStream = ofMembers.withPeerTermLength(1 << 20);
+        final TransportConfig oneStream = withPeerTermLength(ofMembers, 1 << 20);
         try (Relay relay = new Relay(members.address(2).port(), members.address(1).port());
             Member left = new Member(oneStream, byRelay, 0);
             Member right = new Member(ofMembers, MemberAddresses.parse(

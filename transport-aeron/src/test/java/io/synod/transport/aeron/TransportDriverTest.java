@@ -20,6 +20,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.protocol.ConfigException;
 
+import static io.synod.transport.aeron.TransportConfigs.withExternalDriver;
+import static io.synod.transport.aeron.TransportConfigs.withReceiverWindowLength;
+import static io.synod.transport.aeron.TransportConfigs.withSocketBufferLength;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -211,7 +214,7 @@ class TransportDriverTest
         }
         CONFIG.withDriverDirectory(temporary.resolve("a").resolve("data2").toString())
             .checkApartFrom("dataDirectory", data);
-        CONFIG.withExternalDriver(data.toString()).checkApartFrom("dataDirectory", data);
+        withExternalDriver(CONFIG, data.toString()).checkApartFrom("dataDirectory", data);
     }
 
     @Test
@@ -224,7 +227,7 @@ class TransportDriverTest
         System.setOut(System.err);
         try
         {
-            launch(CONFIG.withSocketBufferLength(1 << 30).withReceiverWindowLength(8 << 20)).close();
+            launch(withReceiverWindowLength(withSocketBufferLength(CONFIG, 1 << 30), 8 << 20)).close();
         }
         finally
         {

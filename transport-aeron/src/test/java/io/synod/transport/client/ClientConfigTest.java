@@ -66,7 +66,8 @@ class ClientConfigTest
         refuses("transport.groupId=-1 must be >= 0", () -> new ClientIdentity(1, -1));
         refuses("transport.memberId=64 must be in [0, 63]", () -> new RequestEncoder(identity, 64, 1, FULL));
         refuses("transport.memberId=-1 must be in [0, 63]", () -> new RequestAdapter(identity, -1, inbox));
-        refuses("transport.connectionId=0 must not be 0", () -> new ReplyEncoder(identity, 0, 0, FULL));
+        refuses("transport.connectionId=0 must not be 0", () -> new ReplyEncoder(identity, 0, 0, FULL,
+            AnswerLimits.MAX_PART_LENGTH));
         refuses("transport.connectionId=0 must not be 0", () -> new CommandsEncoder(identity, 0, 0, FULL));
         refuses("transport.connectionId=0 must not be 0", () -> new ReplyAdapter(identity, 0, inbox));
         refuses("transport.connectionId=0 must not be 0", () -> new CommandsAdapter(identity, 0, inbox));
@@ -96,7 +97,7 @@ class ClientConfigTest
     @Test
     void statusOfMoreMembersThanThereCanBeIsNotSent()
     {
-        final ReplyEncoder encoder = new ReplyEncoder(ClientFrames.IDENTITY, 0, 1, FULL);
+        final ReplyEncoder encoder = new ReplyEncoder(ClientFrames.IDENTITY, 0, 1, FULL, AnswerLimits.MAX_PART_LENGTH);
 
         assertFalse(encoder.sendStatus(1, ClientMessage.status(64)));
         assertThrows(InvariantViolation.class, () -> encoder.sendStatus(1, ClientMessage.status(65)));

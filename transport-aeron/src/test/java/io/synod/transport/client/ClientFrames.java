@@ -37,7 +37,7 @@ final class ClientFrames
         final CommandsEncoder commands = new CommandsEncoder(identity, MEMBER, CONNECTION, sink);
         return new Outboxes(
             new RequestEncoder(identity, MEMBER, CONNECTION, sink),
-            new ReplyEncoder(identity, MEMBER, CONNECTION, sink),
+            new ReplyEncoder(identity, MEMBER, CONNECTION, sink, AnswerLimits.MAX_PART_LENGTH),
             commands,
             commands);
     }

@@ -107,7 +107,8 @@ class StoreMutantTest
 
     private static boolean failsOften(final long seed)
     {
-        return new MachinePlan(seed, new MachineSettings(3, true, false, false, false), 0, List.of(), List.of(), 4)
+        return new MachinePlan(seed, new MachineSettings(3, true, false, false, false,
+            false), 0, List.of(), List.of(), 4)
             .faults().size() >= MANY_FAULTS;
     }
 

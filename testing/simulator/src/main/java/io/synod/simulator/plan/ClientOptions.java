@@ -72,11 +72,4 @@ public record ClientOptions(
         return new ClientOptions(
             0, pauseNs, window, 0, sessionTimeoutNs, maxConnections, maxPartLength, streamLength, 0, 0);
     }
-
-    public ClientOptions withoutFaults()
-    {
-        return new ClientOptions(
-            appenders, pauseNs, window, subscribers, sessionTimeoutNs, maxConnections, maxPartLength, streamLength, 0,
-            0);
-    }
 }

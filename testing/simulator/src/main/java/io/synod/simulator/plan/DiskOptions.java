@@ -56,23 +56,6 @@ public record DiskOptions(
             segmentLength, durability, 0, 0, keptLength, snapshotInterval, heldLength, size);
     }
 
-    /** Returns a copy for members that take no snapshots, and so keep their whole log. */
-    public DiskOptions withoutSnapshots()
-    {
-        return new DiskOptions(
-            segmentLength, durability, rotten, rots, Long.MAX_VALUE, 1L << 40, heldLength, size);
-    }
-
-    /**
-     * Returns a copy with disks of {@code newSize} bytes. No snapshot is ever due, so the log is truncated only when
-     * the disk is full.
-     */
-    public DiskOptions withSize(final int newSegmentLength, final long newSize)
-    {
-        return new DiskOptions(
-            newSegmentLength, durability, rotten, rots, 0, 1L << 40, newSegmentLength, newSize);
-    }
-
     public boolean isLimited()
     {
         return size != Long.MAX_VALUE;

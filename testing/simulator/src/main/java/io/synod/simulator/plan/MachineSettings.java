@@ -14,14 +14,4 @@ public record MachineSettings(
     boolean hasRestores,
     boolean hasUpgrade)
 {
-    /** Creates the settings of runs without an upgrade. */
-    public MachineSettings(
-        final int members,
-        final boolean hasFaults,
-        final boolean hasSteadyClocks,
-        final boolean hasAnyConsistency,
-        final boolean hasRestores)
-    {
-        this(members, hasFaults, hasSteadyClocks, hasAnyConsistency, hasRestores, false);
-    }
 }

@@ -82,14 +82,6 @@ public record SimOptions(
             false);
     }
 
-    /** Returns a copy without any faults except message delays. */
-    public SimOptions withoutFaults()
-    {
-        return new SimOptions(
-            seed, membership, timing, limits, safetyNs, 0, 0, 0, delayNs, 0, diskNs,
-            clients.withoutFaults(), 0, 0, 0, 0, 1, 0, disks.withoutRot(), hasTimeServer);
-    }
-
     public SimOptions withLimits(final Limits newLimits)
     {
         return new SimOptions(

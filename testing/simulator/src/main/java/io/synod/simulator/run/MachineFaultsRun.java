@@ -48,7 +48,7 @@ public final class MachineFaultsRun
         random = new SimRandom(seed, "machine faults");
         final int size = random.pick(3, 3, 5);
         all = MemberSet.ofFirst(size);
-        plan = new MachinePlan(seed, new MachineSettings(size, true, true, true, false), Long.BYTES,
+        plan = new MachinePlan(seed, new MachineSettings(size, true, true, true, false, false), Long.BYTES,
             List.of(Collections.emptyList()), List.of(), 0);
         machines = new FaultyMachines(size);
         cluster = new SimCluster(plan.options(), machines, lines);

@@ -5,6 +5,7 @@ import java.util.SplittableRandom;
 
 import io.synod.role.Limits;
 import io.synod.simulator.cluster.SimReport;
+import io.synod.simulator.plan.OptionVariants;
 import io.synod.simulator.plan.SimOptions;
 import io.synod.simulator.run.SimRun;
 
@@ -32,7 +33,7 @@ public final class FullDisks
     private static SimOptions withRemainder(final SimOptions options)
     {
         final long size = options.disks().size() + new SplittableRandom(options.seed()).nextInt(SEGMENT_LENGTH);
-        return options.withDisks(options.disks().withSize(SEGMENT_LENGTH, size));
+        return options.withDisks(OptionVariants.withSize(options.disks(), SEGMENT_LENGTH, size));
     }
 
     /** Decided marks are as rare as by default, so that a crash leaves many slots undecided again. */
@@ -45,7 +46,7 @@ public final class FullDisks
             limits.maxBatchLength(), limits.maxCommandLength(), limits.maxSessions(), limits.rememberedRequests(),
             limits.fetchSlots(), Limits.defaults().decidedMarkSlots());
         return drawn.withLimits(shortWindow)
-            .withDisks(drawn.disks().withSize(SEGMENT_LENGTH, SEGMENTS * (long)SEGMENT_LENGTH));
+            .withDisks(OptionVariants.withSize(drawn.disks(), SEGMENT_LENGTH, SEGMENTS * (long)SEGMENT_LENGTH));
     }
 
     /** Prints what seeds come to: from, to. */

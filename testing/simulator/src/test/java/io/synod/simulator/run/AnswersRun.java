@@ -84,7 +84,7 @@ public final class AnswersRun implements MachineSource
     private AnswersRun(final long seed)
     {
         random = new SimRandom(seed, "answers");
-        plan = new MachinePlan(seed, new MachineSettings(SIZE, true, true, true, false), Long.BYTES,
+        plan = new MachinePlan(seed, new MachineSettings(SIZE, true, true, true, false, false), Long.BYTES,
             List.of(Collections.emptyList()), List.of(), 0);
         cluster = new SimCluster(plan.options(), this, null);
         client = new SimProber(cluster.clients, new SimRandom(seed, "prober"));

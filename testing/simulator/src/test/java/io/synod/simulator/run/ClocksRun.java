@@ -24,6 +24,7 @@ import io.synod.simulator.environment.SimJournal;
 import io.synod.simulator.plan.ClientOptions;
 import io.synod.simulator.plan.DiskOptions;
 import io.synod.simulator.plan.Fault;
+import io.synod.simulator.plan.OptionVariants;
 import io.synod.simulator.plan.Shapes;
 import io.synod.simulator.plan.SimOptions;
 import io.synod.simulator.plan.SimRandom;
@@ -99,7 +100,7 @@ public final class ClocksRun
         return new SimOptions(drawn.seed(), new Membership(1, votes, allMembers & ~votes, Quorum.majority(voters)),
             drawn.timing(), drawn.limits(), (ERAS + 1) * (ERA_NS + SETTLE_NS), isStormy ? drawn.loss() : 0,
             isStormy ? drawn.copies() : 0, 0, drawn.delayNs(), isStormy ? drawn.heavyTail() : 0, drawn.diskNs(),
-            drawn.clients().withoutFaults(), 0, 0, 0, 0, 1.0005, 0,
+            OptionVariants.withoutFaults(drawn.clients()), 0, 0, 0, 0, 1.0005, 0,
             new DiskOptions(disks.segmentLength(), disks.durability(), 0, 0, 0, disks.snapshotInterval(),
             disks.heldLength()), false);
     }

@@ -14,6 +14,7 @@ import io.synod.simulator.cluster.SimMember;
 import io.synod.simulator.cluster.SimReport;
 import io.synod.simulator.plan.ClientOptions;
 import io.synod.simulator.plan.DiskOptions;
+import io.synod.simulator.plan.OptionVariants;
 import io.synod.simulator.plan.SimOptions;
 
 /**
@@ -62,7 +63,7 @@ final class DirectedRun
     /** Disks on which members take no snapshots. */
     static DiskOptions keeping(final int segmentLength)
     {
-        return truncating(segmentLength).withoutSnapshots();
+        return OptionVariants.withoutSnapshots(truncating(segmentLength));
     }
 
     SimReport play(final Consumer<DirectedRun> script)

@@ -4,6 +4,7 @@ package io.synod.simulator.run;
 import io.synod.simulator.cluster.SimMember;
 import io.synod.simulator.cluster.SimReport;
 import io.synod.simulator.plan.DiskOptions;
+import io.synod.simulator.plan.OptionVariants;
 
 import static io.synod.simulator.run.DirectedRun.FOREVER_NS;
 import static io.synod.simulator.run.DirectedRun.MS;
@@ -32,7 +33,8 @@ public final class FullDiskRuns
         public static SimReport run(final long seed)
         {
             final DiskOptions disks =
-                DirectedRun.keeping(TINY_SEGMENT_LENGTH).withSize(TINY_SEGMENT_LENGTH, 12 * TINY_SEGMENT_LENGTH);
+                OptionVariants.withSize(
+                    DirectedRun.keeping(TINY_SEGMENT_LENGTH), TINY_SEGMENT_LENGTH, 12 * TINY_SEGMENT_LENGTH);
             return new DirectedRun(seed, 1, DirectedRun.limits(64), disks, NO_CLIENTS).play(run ->
             {
                 run.propose(run.awaitLeader(), 50);

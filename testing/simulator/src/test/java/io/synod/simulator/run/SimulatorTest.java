@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import io.synod.simulator.cluster.SimReport;
 import io.synod.simulator.environment.SimKeys;
+import io.synod.simulator.plan.OptionVariants;
 import io.synod.simulator.plan.SimOptions;
 import io.synod.testkit.LongForm;
 
@@ -127,7 +128,8 @@ final class SimulatorTest
     {
         for (long seed = 1; seed <= 50; seed++)
         {
-            final SimReport report = SimRun.run(SimOptions.draw(seed).withoutFaults(), number -> true, null);
+            final SimReport report =
+                SimRun.run(OptionVariants.withoutFaults(SimOptions.draw(seed)), number -> true, null);
             assertNull(report.failure());
             // In some runs the leader is killed at the end, to see how fast it is replaced.
             assertTrue(report.elections() <= 2 + report.crashes(), "elections without a fault: " + report);

@@ -4,6 +4,7 @@ package io.synod.simulator.run;
 import io.synod.simulator.cluster.SimMember;
 import io.synod.simulator.cluster.SimReport;
 import io.synod.simulator.plan.DiskOptions;
+import io.synod.simulator.plan.OptionVariants;
 
 import static io.synod.simulator.run.DirectedRun.FOREVER_NS;
 import static io.synod.simulator.run.DirectedRun.MS;
@@ -117,7 +118,8 @@ public final class SnapshotRuns
         public static SimReport run(final long seed)
         {
             // Members retain nothing, but no snapshot is ever due.
-            final DiskOptions disks = DirectedRun.keeping(SEGMENT_LENGTH).withSize(SEGMENT_LENGTH, Long.MAX_VALUE);
+            final DiskOptions disks =
+                OptionVariants.withSize(DirectedRun.keeping(SEGMENT_LENGTH), SEGMENT_LENGTH, Long.MAX_VALUE);
             return new DirectedRun(seed, 3, DirectedRun.limits(16), disks, NO_CLIENTS).play(run ->
             {
                 final SimMember member = run.next(run.awaitLeader());

@@ -59,7 +59,7 @@ public final class UntriedSnapshotsRun
 
     private UntriedSnapshotsRun(final long seed)
     {
-        plan = new MachinePlan(seed, new MachineSettings(SIZE, true, true, true, false), Long.BYTES,
+        plan = new MachinePlan(seed, new MachineSettings(SIZE, true, true, true, false, false), Long.BYTES,
             List.of(Collections.emptyList()), List.of(), 0);
         cluster = new SimCluster(plan.options(), memberId -> new Forgetful(), null);
         client = new SimProber(cluster.clients, new SimRandom(seed, "prober"));

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import io.synod.simulator.cluster.SimReport;
 import io.synod.simulator.plan.Fault;
 import io.synod.simulator.plan.FaultPlan;
+import io.synod.simulator.plan.OptionVariants;
 import io.synod.simulator.plan.SimOptions;
 import io.synod.simulator.run.SimRun;
 import io.synod.testkit.LongForm;
@@ -109,7 +110,7 @@ final class TraceCheckerTest
             final TraceChecker checker = new TraceChecker();
             final SimOptions withRot = SimOptions.draw(seed);
             final SimOptions drawn = withRot.withDisks(withRot.disks().withoutRot());
-            final SimOptions options = drawn.withDisks(drawn.disks().withoutSnapshots());
+            final SimOptions options = drawn.withDisks(OptionVariants.withoutSnapshots(drawn.disks()));
             // The model of the traces has one membership, and one cluster.
             final Set<Integer> changes = FaultPlan.draw(options, number -> true).stream()
                 .filter(fault -> fault.kind() == Fault.Kind.CHANGE_MEMBERS || fault.kind() == Fault.Kind.RESTORE)
