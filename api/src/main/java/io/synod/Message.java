@@ -6,6 +6,7 @@ import java.util.Objects;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.support.Buffers;
 import io.synod.support.SubjectBuffer;
 
 /**
@@ -38,7 +39,7 @@ public record Message<T>(long sequence, long timeNs, long sessionId, T value)
         final T value;
         try
         {
-            value = codec.decode(copy(buffer, offset, length));
+            value = codec.decode(Buffers.copy(buffer, offset, length));
         }
         catch (final Exception ex)
         {
@@ -46,12 +47,12 @@ public record Message<T>(long sequence, long timeNs, long sessionId, T value)
             {
                 Thread.currentThread().interrupt();
             }
-            throw new DecodingException(sequence, copy(buffer, offset, length), ex);
+            throw new DecodingException(sequence, Buffers.copy(buffer, offset, length), ex);
         }
         if (value == null)
         {
             throw new DecodingException(
-                sequence, copy(buffer, offset, length), new NullPointerException("the codec returned null"));
+                sequence, Buffers.copy(buffer, offset, length), new NullPointerException("the codec returned null"));
         }
         final DirectBuffer subject = SubjectBuffer.subjectOf(buffer);
         return new Message<>(sequence, timeNs, sessionId, subject.capacity() == 0 ? value :
@@ -121,12 +122,5 @@ public record Message<T>(long sequence, long timeNs, long sessionId, T value)
     {
         return "Message[sequence=" + sequence + ", timeNs=" + timeNs + ", sessionId=" + sessionId +
             (subject().isEmpty() ? "" : ", subject=" + subject()) + ", value=" + value() + "]";
-    }
-
-    private static byte[] copy(final DirectBuffer buffer, final int offset, final int length)
-    {
-        final byte[] command = new byte[length];
-        buffer.getBytes(offset, command);
-        return command;
     }
 }

@@ -67,9 +67,7 @@ public abstract class BoundedReader
             return null;
         }
         final int start = take(length);
-        final byte[] bytes = new byte[length];
-        buffer.getBytes(start, bytes);
-        return bytes;
+        return Buffers.copy(buffer, start, length);
     }
 
     public final boolean isAtEnd()

@@ -83,8 +83,7 @@ public final class SubjectFilter
         {
             return null;
         }
-        final byte[] bytes = new byte[length];
-        buffer.getBytes(offset, bytes);
+        final byte[] bytes = Buffers.copy(buffer, offset, length);
         try
         {
             final SubjectFilter filter =

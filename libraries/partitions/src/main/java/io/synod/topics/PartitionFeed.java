@@ -23,6 +23,7 @@ import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.messaging.AtomicAppender;
+import io.synod.support.Buffers;
 import io.synod.support.Causes;
 import io.synod.support.QueueMemory;
 import io.synod.topics.compaction.CompactedReader;
@@ -240,7 +241,7 @@ final class PartitionFeed implements RecordSink
         {
             return false;
         }
-        commands.add(new Command(sequence, timeNs, copy(buffer, offset, length)));
+        commands.add(new Command(sequence, timeNs, Buffers.copy(buffer, offset, length)));
         fetchedBytes += length;
         expandedBytes += cursor.isInPages() ? length : 0;
         return true;
@@ -256,7 +257,7 @@ final class PartitionFeed implements RecordSink
             return false;
         }
         long next = sequence - count + 1;
-        for (final byte[] record : StoredBatch.singleCommands(copy(buffer, offset, length), count))
+        for (final byte[] record : StoredBatch.singleCommands(Buffers.copy(buffer, offset, length), count))
         {
             commands.add(new Command(next++, timeNs, record));
             fetchedBytes += record.length + OrderedLog.ATOMIC_COMMAND_OVERHEAD;
@@ -268,13 +269,6 @@ final class PartitionFeed implements RecordSink
     private boolean isFull()
     {
         return (isCompletingBatch && !commands.isEmpty()) || fetchedBytes >= maxFetchedBytes;
-    }
-
-    private static byte[] copy(final DirectBuffer buffer, final int offset, final int length)
-    {
-        final byte[] bytes = new byte[length];
-        buffer.getBytes(offset, bytes);
-        return bytes;
     }
 
     @Override

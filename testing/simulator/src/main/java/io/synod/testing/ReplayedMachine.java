@@ -10,11 +10,11 @@ import java.util.TreeMap;
 import java.util.function.ObjLongConsumer;
 import java.util.zip.CRC32C;
 
-import org.agrona.DirectBuffer;
 import org.agrona.LangUtil;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.Versioned;
+import io.synod.support.Buffers;
 
 /** Wraps the state machine of a {@link Replay}, and reports what each call has done as a {@link ReplayStep}. */
 final class ReplayedMachine implements ReplicatedStateMachine
@@ -124,20 +124,13 @@ final class ReplayedMachine implements ReplicatedStateMachine
         sequence = command.sequence();
         commands++;
         current = "command " + sequence;
-        final String input = checksum(copy(command.buffer(), command.offset(), command.length()));
+        final String input = checksum(Buffers.copy(command.buffer(), command.offset(), command.length()));
         machine.onCommand(command, (buffer, offset, length) ->
         {
             reply.reply(buffer, offset, length);
-            result = length == 0 ? NONE : describe(copy(buffer, offset, length));
+            result = length == 0 ? NONE : describe(Buffers.copy(buffer, offset, length));
         });
         report(input, machine.digest());
-    }
-
-    private static byte[] copy(final DirectBuffer buffer, final int offset, final int length)
-    {
-        final byte[] bytes = new byte[length];
-        buffer.getBytes(offset, bytes);
-        return bytes;
     }
 
     private static String describe(final byte[] bytes)

@@ -10,8 +10,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
 
-import org.agrona.DirectBuffer;
-
 /** Formats what commands print: tables, and bytes as readable text that stays on one line. */
 public final class CommandText
 {
@@ -19,13 +17,6 @@ public final class CommandText
 
     private CommandText()
     {
-    }
-
-    public static byte[] bytes(final DirectBuffer buffer, final int offset, final int length)
-    {
-        final byte[] bytes = new byte[length];
-        buffer.getBytes(offset, bytes);
-        return bytes;
     }
 
     /** The bytes as UTF-8 text; null if they are not UTF-8. */

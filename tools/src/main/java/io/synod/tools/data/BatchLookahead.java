@@ -13,7 +13,7 @@ import io.synod.CommandHandler;
 import io.synod.OrderedLog;
 import io.synod.Start;
 import io.synod.Subscription;
-import io.synod.tools.cli.CommandText;
+import io.synod.support.Buffers;
 import io.synod.topics.format.PartitionDecoder;
 import io.synod.topics.format.PartitionItem;
 import io.synod.topics.format.StoredBatch;
@@ -100,7 +100,7 @@ final class BatchLookahead implements CommandHandler
     {
         if (item.sequence() - item.count() + 1 == first + records.size())
         {
-            final byte[] bytes = CommandText.bytes(item.buffer(), item.offset(), item.length());
+            final byte[] bytes = Buffers.copy(item.buffer(), item.offset(), item.length());
             final List<byte[]> singles = item.kind() == PartitionItem.Kind.BATCH ?
                 StoredBatch.singleCommands(bytes, item.count()) : List.of(bytes);
             final boolean isTagged = item.tag() != null && item.kind() != PartitionItem.Kind.MARKER;

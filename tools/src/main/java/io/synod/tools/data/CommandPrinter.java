@@ -7,6 +7,7 @@ import java.time.Instant;
 import org.agrona.DirectBuffer;
 
 import io.synod.CommandHandler;
+import io.synod.support.Buffers;
 import io.synod.tools.cli.CommandText;
 import io.synod.tools.cli.JsonLines;
 import io.synod.topics.format.TransactionTag;
@@ -25,7 +26,7 @@ interface CommandPrinter extends CommandHandler
     {
         static Shown plain(final DirectBuffer buffer, final int offset, final int length)
         {
-            return new Shown(null, null, CommandText.bytes(buffer, offset, length));
+            return new Shown(null, null, Buffers.copy(buffer, offset, length));
         }
 
         static Shown inPartition(final DirectBuffer buffer, final int offset, final int length)
@@ -40,7 +41,7 @@ interface CommandPrinter extends CommandHandler
             return isMarker ?
                 new Shown(name, TransactionTag.isCommit(buffer, offset) ? "commit" : "abort", new byte[0]) :
                 new Shown(name, null,
-                CommandText.bytes(buffer, offset + TransactionTag.LENGTH, length - TransactionTag.LENGTH));
+                Buffers.copy(buffer, offset + TransactionTag.LENGTH, length - TransactionTag.LENGTH));
         }
 
         private String label()
@@ -109,6 +110,6 @@ interface CommandPrinter extends CommandHandler
     private static byte[] subjectOf(final DirectBuffer buffer)
     {
         final DirectBuffer subject = CommandHandler.subjectOf(buffer);
-        return CommandText.bytes(subject, 0, subject.capacity());
+        return Buffers.copy(subject, 0, subject.capacity());
     }
 }

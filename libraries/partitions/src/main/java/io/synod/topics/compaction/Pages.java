@@ -9,6 +9,8 @@ import java.util.OptionalLong;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.support.Buffers;
+
 /** Collects the records of a {@link CompactedPage}. It runs on the applier's thread, so its work is bounded. */
 final class Pages
 {
@@ -60,7 +62,8 @@ final class Pages
             if (isRecord)
             {
                 parts.add(
-                    new CompactedPage.Part(cursor.sequence, cursor.timeNs, length, 0, copy(cursor.bytes, 0, length)));
+                    new CompactedPage.Part(
+                        cursor.sequence, cursor.timeNs, length, 0, Buffers.copy(cursor.bytes, 0, length)));
             }
             if (cursor.work > WORK_FACTOR * pageLength)
             {
@@ -79,14 +82,8 @@ final class Pages
         divided = new SoftReference<>(isLast ? null : record);
         return new Read(
             List.of(
-                new CompactedPage.Part(record.sequence, record.timeNs, length, from, copy(record.bytes, from, count))),
+                new CompactedPage.Part(
+                    record.sequence, record.timeNs, length, from, Buffers.copy(record.bytes, from, count))),
             OptionalLong.of(record.sequence + (isLast ? 1 : 0)), isLast ? 0 : from + count, false);
-    }
-
-    private static byte[] copy(final DirectBuffer buffer, final int offset, final int length)
-    {
-        final byte[] bytes = new byte[length];
-        buffer.getBytes(offset, bytes);
-        return bytes;
     }
 }

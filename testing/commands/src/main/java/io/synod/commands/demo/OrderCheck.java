@@ -14,8 +14,8 @@ import io.synod.CommandHandler;
 import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.node.SynodClient;
+import io.synod.support.Buffers;
 import io.synod.support.MessageDigests;
-import io.synod.tools.cli.CommandText;
 
 /**
  * Reads the log from one member, starting at the first acknowledged command, and compares it with the {@link Ledger}.
@@ -97,7 +97,7 @@ final class OrderCheck implements CommandHandler
         nextSequence++;
         read++;
         digest.update(ByteBuffer.allocate(Long.BYTES + Integer.BYTES).putLong(sequence).putInt(length).flip());
-        digest.update(CommandText.bytes(buffer, offset, length));
+        digest.update(Buffers.copy(buffer, offset, length));
         match(sequence, Ledger.hash(buffer, offset, length));
     }
 

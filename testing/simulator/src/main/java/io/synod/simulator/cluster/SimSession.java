@@ -24,6 +24,7 @@ import io.synod.client.TaggedCommands;
 import io.synod.failure.Reason;
 import io.synod.simulator.check.OrderChecker;
 import io.synod.simulator.check.Violation;
+import io.synod.support.Buffers;
 
 /**
  * Sends a client's commands and queries through the production {@link ClientCore}, opening new sessions as needed.
@@ -74,7 +75,7 @@ public final class SimSession implements AckHandler
         public void onAnswer(
             final long queryId, final long sequence, final DirectBuffer buffer, final int offset, final int length)
         {
-            listener.onAnswer(client, (int)queries.remove(queryId), sequence, copyOf(buffer, offset, length));
+            listener.onAnswer(client, (int)queries.remove(queryId), sequence, Buffers.copy(buffer, offset, length));
         }
 
         @Override
@@ -102,13 +103,6 @@ public final class SimSession implements AckHandler
         core = new ClientCore(links, clients.times(), Members.NOBODY, WINDOW_REQUESTS,
             BitUtil.findNextPositivePowerOfTwo(4 * (maxLength + REQUEST_HEADER_LENGTH)), maxLength, seed);
         links.deliverRepliesTo(core);
-    }
-
-    private static byte[] copyOf(final DirectBuffer buffer, final int offset, final int length)
-    {
-        final byte[] copy = new byte[length];
-        buffer.getBytes(offset, copy);
-        return copy;
     }
 
     public void poll(final long nowNs)
@@ -275,7 +269,7 @@ public final class SimSession implements AckHandler
         if (request.wantsAnswer)
         {
             request.isAnswered = true;
-            listener.onAnswer(client, request.number, sequence, copyOf(buffer, offset, length));
+            listener.onAnswer(client, request.number, sequence, Buffers.copy(buffer, offset, length));
         }
     }
 }
