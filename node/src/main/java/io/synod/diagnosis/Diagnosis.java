@@ -48,7 +48,10 @@ public final class Diagnosis
         lists.diagnose(symptoms);
         if (isRefused())
         {
-            symptoms.add(refused());
+            if (now.stream().noneMatch(MemberAnswer::isOutdated))
+            {
+                symptoms.add(refused());
+            }
         }
         else
         {

@@ -102,7 +102,7 @@ final class FeedTableTest
         assertEquals(1, table.feedCount());
     }
 
-    /** A client of an older release asks again as soon as it is refused. */
+    /** A client may ask again as soon as it is refused. */
     @Test
     void aClientThatAsksAgainForTruncatedCommandsDoesNotSpin()
     {

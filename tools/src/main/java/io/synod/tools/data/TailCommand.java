@@ -21,6 +21,7 @@ import io.synod.diagnosis.StatusFormat;
 import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin;
 import io.synod.node.SynodClient;
+import io.synod.protocol.ConfigException;
 import io.synod.protocol.SubscriptionDescriptor;
 import io.synod.support.SubjectFilter;
 import io.synod.tools.cli.ClientCommand;
@@ -206,6 +207,11 @@ public final class TailCommand extends ClientCommand
             while (answers.stream().allMatch(answer -> answer.status() == null) &&
                 System.nanoTime() - deadlineNs < 0 && !stop.isRequested())
             {
+                if (answers.stream().allMatch(ClusterAdmin.Answer::isOutdated))
+                {
+                    throw new ConfigException("member " + answers.get(0).address().memberId() + " " +
+                        StatusFormat.describeSilence(answers.get(0)));
+                }
                 answers = admin.status(SECOND);
             }
             return answers.stream().filter(answer -> answer.status() != null)

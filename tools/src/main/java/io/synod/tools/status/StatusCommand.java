@@ -92,7 +92,7 @@ public final class StatusCommand extends ClientCommand
         else
         {
             StatusTable.print(out, answers);
-            if (answered < answers.size())
+            if (answers.stream().anyMatch(answer -> answer.status() == null && !answer.isOutdated()))
             {
                 out.println("timeout: a member on a busy machine may need longer than " + TimeOption.text(timeoutNs) +
                     " to respond: raise --timeout");

@@ -394,7 +394,7 @@ class ClientRefusalTest
             status(FrameError.SLOT, "accepted below none", status -> status.acceptedThrough = -1),
             status(FrameError.SLOT, "decided past the last", status -> status.decidedThrough = ABOVE),
             status(FrameError.SEQUENCE, "decided below none", status -> status.decidedSequence = -1),
-            status(FrameError.CHANNEL, "a release with a new line", status -> status.release = "0.1.0\n"),
+            status(FrameError.CHANNEL, "a release with a new line", status -> status.release = "2.0.0\n"),
             status(FrameError.RANGE, "tail", status -> status.tailPosition = -1),
             status(FrameError.RANGE, "durable", status -> status.durablePosition = -1),
             status(FrameError.RANGE, "campaigns", status -> status.campaigns = -1),
