@@ -24,6 +24,7 @@ import org.springframework.util.StringUtils;
 import io.synod.MachineKind;
 import io.synod.NamedLogs;
 import io.synod.ReplicatedStateMachine;
+import io.synod.annotation.Internal;
 import io.synod.micrometer.SynodMetrics;
 import io.synod.node.ClientBuilder;
 import io.synod.node.FutureLog;
@@ -38,9 +39,13 @@ import io.synod.topics.Topics;
  * application defines one of them. Either can be injected as an {@link io.synod.OrderedLog}. A node runs the {@link
  * ReplicatedStateMachine} bean if there is one, and all {@link MachineKind} beans. This configuration also provides the
  * beans {@link NamedLogs}, {@link Topics} and {@link SynodTemplate}.
+ *
+ * @hidden
  */
 @AutoConfiguration
 @EnableConfigurationProperties(SynodProperties.class)
+@SuppressWarnings("InvalidBlockTag")
+@Internal
 public final class SynodAutoConfiguration
 {
     SynodAutoConfiguration()

@@ -13,7 +13,7 @@
  * <dt>For most applications</dt>
  * <dd>{@link NewTopic}, {@link SynodListener}, {@link SynodTemplate}</dd>
  * <dt>Advanced</dt>
- * <dd>{@link NewLog}, {@link SynodAutoConfiguration}</dd>
+ * <dd>{@link NewLog}</dd>
  * </dl>
  * May import: the API of {@code synod-node}, {@code synod-partitions}, {@code synod-jdbc} and {@code synod-micrometer},
  * {@code io.synod.support}, Micrometer, Jackson and Spring.

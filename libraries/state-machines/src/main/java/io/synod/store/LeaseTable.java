@@ -8,7 +8,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 import io.synod.Consistency;
-import io.synod.annotation.Internal;
 
 /**
  * Manages any lease of a cluster by its id. Obtain it from {@link Store#leaseTable}. It is meant for servers, such as
@@ -17,11 +16,7 @@ import io.synod.annotation.Internal;
  * <p>
  * A client whose credentials have a key prefix sees and uses only its own leases. Requests for other leases fail with
  * {@link Refusal#NO_RIGHT}.
- *
- * @hidden
  */
-@SuppressWarnings("InvalidBlockTag")
-@Internal
 public final class LeaseTable
 {
     private final StoreLog log;

@@ -15,7 +15,6 @@ import org.agrona.concurrent.NanoClock;
 
 import io.synod.Consistency;
 import io.synod.OrderedLog;
-import io.synod.annotation.Internal;
 import io.synod.store.engine.Keyspace;
 
 /**
@@ -324,11 +323,7 @@ public final class Store implements AutoCloseable
     /**
      * Gives access to any lease of the cluster by its id. This is meant for servers, such as gateways, whose clients
      * hold leases. Other applications use {@link #newLease}.
-     *
-     * @hidden
      */
-    @SuppressWarnings("InvalidBlockTag")
-    @Internal
     public LeaseTable leaseTable()
     {
         return new LeaseTable(log);

@@ -24,8 +24,8 @@
  * {@link StoreException}, {@link StoreMachine}, {@link Txn}, {@link TxnResult}, {@link Watch},
  * {@link WatchListener}</dd>
  * <dt>Advanced</dt>
- * <dd>{@link Add}, {@link Delete}, {@link HeldLease}, {@link LeaseStatus}, {@link OpResult}, {@link Put}, {@link Read},
- * {@link ReadResult}, {@link Refusal}, {@link StoreCapacity}, {@link StoreStatus}</dd>
+ * <dd>{@link Add}, {@link Delete}, {@link HeldLease}, {@link LeaseStatus}, {@link LeaseTable}, {@link OpResult},
+ * {@link Put}, {@link Read}, {@link ReadResult}, {@link Refusal}, {@link StoreCapacity}, {@link StoreStatus}</dd>
  * </dl>
  * May import: {@code io.synod}, {@code io.synod.machines.refusal}, {@code io.synod.machines.upgrade} and
  * {@code io.synod.store.engine}, nothing else of Synod.
