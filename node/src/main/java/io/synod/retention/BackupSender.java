@@ -41,13 +41,6 @@ public final class BackupSender implements AutoCloseable
     public record Parts(
         SnapshotStore store, SnapshotMailbox mailbox, EntryReader log, Consumer<Throwable> reports, Skips skips)
     {
-        /** The parts of a member that has no directory. */
-        public Parts(
-            final SnapshotStore store, final SnapshotMailbox mailbox, final EntryReader log,
-            final Consumer<Throwable> reports)
-        {
-            this(store, mailbox, log, reports, () -> SkippedLines.NONE);
-        }
     }
 
     /** Reads what the member withholds from its state machine. */

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.synod.backup.BackupWriter;
+import io.synod.backup.SkippedLines;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.Entry;
@@ -105,7 +106,8 @@ final class BackupSenderTest
     void open()
     {
         store = SnapshotStore.open(new DiskSnapshotStorage(directory), true);
-        sender = new BackupSender(new BackupSender.Parts(store, mailbox, this::read, reports::add), false, 7,
+        sender = new BackupSender(
+            new BackupSender.Parts(store, mailbox, this::read, reports::add, () -> SkippedLines.NONE), false, 7,
             () -> 1, PART_LENGTH);
     }
 

@@ -49,9 +49,6 @@ public final class MemberStatus
     /** Length of {@link #commandTimes} and {@link #forceTimes}. */
     public static final int TIMES = 17;
 
-    /** Maximum length of {@link #release}. */
-    public static final int MAX_RELEASE_LENGTH = 32;
-
     /** The member's release. */
     public String release = "";
 
