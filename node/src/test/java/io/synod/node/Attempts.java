@@ -347,6 +347,13 @@ final class Attempts
         return isConfirmed(own);
     }
 
+    BooleanSupplier saveStart(final String name)
+    {
+        final Line own = ownLine();
+        own.send(to -> to.sendSaveStart(1, name, 1_000_000, 0));
+        return isConfirmed(own);
+    }
+
     BooleanSupplier assign(final String name)
     {
         final Line own = ownLine();

@@ -23,7 +23,6 @@ final class GuardedMachine implements ReplicatedStateMachine, StateLimit
     static final String POISON = "poison";
 
     final Set<String> applied = ConcurrentHashMap.newKeySet();
-    volatile int clusterVersion;
 
     @Override
     public void onCommand(final Command command, final Reply reply)

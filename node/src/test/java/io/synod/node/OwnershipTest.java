@@ -114,7 +114,6 @@ final class OwnershipTest
     {
         try (TestCluster cluster = start(3))
         {
-            TestCluster.await("the limit is told the release", () -> machines[0].clusterVersion >= 3);
             assertEquals(1, readOneAs(cluster, "accounts"));
             cluster.stop(cluster.leader());
 

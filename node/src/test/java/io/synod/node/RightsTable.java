@@ -98,6 +98,8 @@ final class RightsTable
             a -> a.savePosition(a.othersName(), 2)),
         new Row("SavePosition", "removes its own name", READ_LOG.or(ADMINISTER), a -> a.savePosition(a.ownName(), 0)),
         new Row("SavePosition", "removes another client's name", ADMINISTER, a -> a.savePosition(a.othersName(), 0)),
+        new Row("SaveStart", "a new name", READ_LOG, a -> a.saveStart(a.newName())),
+        new Row("SaveStart", "another client's name", READ_LOG.and(ADMINISTER), a -> a.saveStart(a.othersName())),
         new Row("AssignSubscription", "its own name", ADMINISTER, a -> a.assign(a.ownName())),
         new Row("AssignSubscription", "another client's name", ADMINISTER, a -> a.assign(a.othersName())),
 

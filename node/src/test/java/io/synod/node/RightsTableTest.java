@@ -135,7 +135,8 @@ final class RightsTableTest
         {
             Pattern.compile("<sbe:message name=\"(\\w+)\" id=\"(\\d+)\"")
                 .matcher(new String(schema.readAllBytes(), StandardCharsets.UTF_8)).results()
-                .filter(message -> Integer.parseInt(message.group(2)) < MemberStateDecoder.TEMPLATE_ID)
+                .filter(message -> Integer.parseInt(message.group(2)) < MemberStateDecoder.TEMPLATE_ID ||
+                    message.group(1).startsWith("Append"))
                 .forEach(message -> requests.add(message.group(1)));
         }
         // These also find a request whose id is outside the schema's range for requests.
