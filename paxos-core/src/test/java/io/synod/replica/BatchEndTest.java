@@ -19,6 +19,7 @@ import io.synod.port.Inbox;
 import io.synod.quorum.Membership;
 import io.synod.session.Claimant;
 import io.synod.session.LogState;
+import io.synod.session.NameReader;
 import io.synod.session.ProducerClaim;
 import io.synod.testkit.DirectCluster;
 
@@ -127,6 +128,10 @@ final class BatchEndTest
             if (type == Claimant.class)
             {
                 return Claimant.ANONYMOUS;
+            }
+            if (type == NameReader.class)
+            {
+                return NameReader.NONE;
             }
             if (type == LogState.class || type == DirectBuffer.class)
             {

@@ -14,6 +14,7 @@ import io.synod.support.SubjectFilter;
 final class RangeInboxes implements Inboxes
 {
     private static final long GREATEST = 1L << 62;
+    private static final long LOWEST_CODE = -27;
 
     private long calls;
 
@@ -59,7 +60,7 @@ final class RangeInboxes implements Inboxes
 
     private static void isResult(final long result)
     {
-        that(result >= -25 && result != 0 && result <= GREATEST);
+        that(result >= LOWEST_CODE && result != 0 && result <= GREATEST);
     }
 
     private static void isPiece(final DirectBuffer buffer, final int offset, final int length)
@@ -274,7 +275,7 @@ final class RangeInboxes implements Inboxes
         isName("a".concat(position.name()).substring(position.name().isEmpty() ? 0 : 1));
         isIdOrNone(position.nextSequence());
         isIdOrNone(position.decidedSequence());
-        that(position.savedNs() >= 0 && position.timeNs() >= 0 && result <= 0 && result >= -25);
+        that(position.savedNs() >= 0 && position.timeNs() >= 0 && result <= 0 && result >= LOWEST_CODE);
     }
 
     @Override
@@ -519,7 +520,7 @@ final class RangeInboxes implements Inboxes
     public void onMemberChanged(final int memberId, final long nonce, final long result)
     {
         from(memberId);
-        that(result >= -25 && result <= GREATEST);
+        that(result >= LOWEST_CODE && result <= GREATEST);
     }
 
     @Override
