@@ -371,8 +371,8 @@
                         <configuration>
                             <skip>${skipTests}</skip>
                             <target xmlns:unless="ant:unless">
-                                <java sourcefile="src/check/OlderClient.java" fork="true" failonerror="true"
-                                      timeout="300000" unless:true="${synod.quick}">
+                                <java sourcefile="src/test/older-client/OlderClient.java" fork="true"
+                                      failonerror="true" timeout="300000" unless:true="${synod.quick}">
                                     <jvmarg line="${synod.jvmFlags} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC"/>
                                     <classpath>
                                         <fileset dir="${project.build.directory}" includes="older-client/*,lib/*"
