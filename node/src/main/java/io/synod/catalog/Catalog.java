@@ -15,6 +15,7 @@ import java.util.TreeSet;
 
 import io.synod.LogOptions;
 import io.synod.NamedLogs;
+import io.synod.oldformats.OldSnapshots;
 import io.synod.protocol.MemberSet;
 
 /**
@@ -36,8 +37,6 @@ public final class Catalog
      */
     private static final int IDS_SKIPPED = 1_000_000;
 
-    /** A snapshot in this format ends before the zones. */
-    private static final int FIRST_FORMAT = 1;
     private static final int FORMAT = 2;
     private static final int MAX_FAILURES = 256;
 
@@ -487,7 +486,7 @@ public final class Catalog
     synchronized void readFrom(final DataInput in) throws IOException
     {
         final int format = in.readInt();
-        if (format != FORMAT && format != FIRST_FORMAT)
+        if (format != FORMAT && !OldSnapshots.isCatalogWithoutZones(format))
         {
             throw new IOException("the catalog's snapshot has format " + format + ": upgrade this member");
         }

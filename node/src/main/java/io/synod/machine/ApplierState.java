@@ -13,13 +13,14 @@ import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.Versioned;
+import io.synod.oldformats.OldSnapshots;
 
 /**
  * The {@link Applier}'s own state at a slot. A snapshot begins with this state, followed by the state machine's data.
  * <p>
  * The layout is: two ints for format and version, the five longs, the number of timers, each timer's id and deadline,
  * the length of the answers, the answers, the number of state machines with an active version, and the key and the
- * version of each. All but the answers are big-endian. Versions 2 and 3 end after the answers, and version 1 before.
+ * version of each. All but the answers are big-endian. Earlier versions are shorter: see {@link OldSnapshots}.
  *
  * @param appliedThrough the last applied slot.
  * @param timeNs         the replicated time of that slot.
@@ -109,9 +110,10 @@ record ApplierState(
         {
             timers.addLong(in.readLong());
         }
-        final DirectBuffer answers = version == 1 ? new UnsafeBuffer(new byte[0]) : AnswerCache.read(in);
+        final DirectBuffer answers =
+            OldSnapshots.lacksAnswers(version) ? new UnsafeBuffer(new byte[0]) : AnswerCache.read(in);
         return new ApplierState(appliedThrough, lastSequence, timeNs, machineDigest, skippedDigest, timers,
-            version == VERSION ? readVersions(in) : Map.of(), answers);
+            OldSnapshots.lacksActiveVersions(version) ? Map.of() : readVersions(in), answers);
     }
 
     private static Map<Long, Integer> readVersions(final DataInputStream in) throws IOException

@@ -9,7 +9,7 @@
  *       \---&gt; MachineState ---&gt; ReplicatedStateMachine.Snapshot
  * </pre>
  *
- * May import: io.synod's interfaces, feed, protocol, and {@code SystemErrors} of the journal.
+ * May import: io.synod's interfaces, feed, oldformats, protocol, and {@code SystemErrors} of the journal.
  */
 @Internal
 package io.synod.machine;

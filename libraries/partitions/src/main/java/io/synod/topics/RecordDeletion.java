@@ -10,6 +10,7 @@ import io.synod.failure.Reason;
 import io.synod.spi.PartitionMarks;
 import io.synod.topics.compaction.Compaction;
 import io.synod.topics.format.TopicLogs;
+import io.synod.topics.oldformats.UnmarkedLargeRecords;
 
 /** Deletes the oldest records of a partition, by storing the last deleted sequence in its options. */
 record RecordDeletion(TopicAssembly assembly, int partition)
@@ -44,11 +45,9 @@ record RecordDeletion(TopicAssembly assembly, int partition)
             log, checked(name, sequence, end), end, current.filter(RecordDeletion::mayHaveLargeRecords).isPresent())));
     }
 
-    /** Large records may have been stored without the mark. They needed the config, unless they compress well. */
     private static boolean mayHaveLargeRecords(final LogInfo log)
     {
-        return PartitionMarks.of(log).hasLargeRecords() ||
-            TopicLogs.config(log.options(), "max.message.bytes").isPresent();
+        return PartitionMarks.of(log).hasLargeRecords() || UnmarkedLargeRecords.areLikely(log.options());
     }
 
     private static long checked(final String name, final long sequence, final long end)

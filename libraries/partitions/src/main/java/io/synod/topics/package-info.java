@@ -13,10 +13,10 @@
  * {@link TopicInfo}</dd>
  * </dl>
  * May import {@code io.synod.topics.format}, {@code io.synod.topics.lag}, {@code io.synod.topics.compaction},
- * {@code io.synod.topics.reading}, {@code io.synod.topics.transactional}, {@code io.synod.store},
- * {@code io.synod.recipes}, {@code io.synod.messaging} and the API of {@code node}. It shares the internal
- * {@code Attempts} and {@code ErrorReports} with log listeners, so that an error policy means the same for topics and
- * logs. It shares the check of positions with subscriptions, so that offsets and log positions are validated by the
- * same rule.
+ * {@code io.synod.topics.oldformats}, {@code io.synod.topics.reading}, {@code io.synod.topics.transactional},
+ * {@code io.synod.store}, {@code io.synod.recipes}, {@code io.synod.messaging} and the API of {@code node}. It shares
+ * the internal {@code Attempts} and {@code ErrorReports} with log listeners, so that an error policy means the same for
+ * topics and logs. It shares the check of positions with subscriptions, so that offsets and log positions are validated
+ * by the same rule.
  */
 package io.synod.topics;

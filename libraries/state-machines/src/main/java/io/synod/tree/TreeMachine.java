@@ -14,6 +14,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.ReplicatedStateMachine;
 import io.synod.StateLimit;
 import io.synod.annotation.Internal;
+import io.synod.machines.oldformats.OldTreeCommands;
 import io.synod.store.engine.LeaseClock;
 import io.synod.tree.Applied.SessionState;
 import io.synod.tree.TreeRequest.Origin;
@@ -173,11 +174,11 @@ public final class TreeMachine implements ReplicatedStateMachine
             }
             case TreeRequest.OPEN -> open(origin, in.readBytesOrNull(), in.readInt());
             case TreeRequest.ATTACH -> attach(origin, in.readLong(), in.readBytesOrNull(), in.readInt(),
-                in.isAtEnd() ? Long.MAX_VALUE : in.readLong());
+                OldTreeCommands.readKnownStep(in));
             case TreeRequest.TOUCH -> in.readList(RecordReader::readLong).forEach(this::touch);
             case TreeRequest.CLOSE -> close(origin, in.readLong(), in.readLong());
             case TreeRequest.CHANGE ->
-                change(origin, TreeRequest.readChange(in), !in.isAtEnd() && in.readBoolean(), timeMs);
+                change(origin, TreeRequest.readChange(in), OldTreeCommands.readAllowsAnyDigest(in), timeMs);
             case TreeRequest.IMPORT -> importNodes(origin, TreeRequest.readImport(in));
             case TreeRequest.MEMBERS -> showMembers(origin, in.readText(), timeMs);
             case TreeRequest.SWEEP ->

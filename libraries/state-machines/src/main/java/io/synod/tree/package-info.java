@@ -13,7 +13,7 @@
  * <dt>Advanced</dt>
  * <dd>{@link TreeMachine}</dd>
  * </dl>
- * May import: {@code io.synod}, {@code io.synod.store.engine} and {@code io.synod.machines.upgrade}, nothing else of
- * Synod.
+ * May import: {@code io.synod}, {@code io.synod.store.engine}, {@code io.synod.machines.oldformats} and
+ * {@code io.synod.machines.upgrade}, nothing else of Synod.
  */
 package io.synod.tree;

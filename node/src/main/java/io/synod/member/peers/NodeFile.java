@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import io.synod.clock.UncheckedTime;
 import io.synod.member.membership.ChecksummedText;
 import io.synod.member.membership.MembersFile;
+import io.synod.oldformats.OldNodeFile;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Votes;
 
@@ -49,6 +50,11 @@ record NodeFile(
 
     record Peer(int id, long digest, long mark, int version, long volume)
     {
+        private static Peer of(final long[] line)
+        {
+            return new Peer((int)line[0], line[1], line[2], (int)OldNodeFile.numberOrZero(line, 3),
+                OldNodeFile.numberOrZero(line, 4));
+        }
     }
 
     /** See {@link RecordedJournal}. Its line has these numbers in this order, and five for each voter. */
@@ -92,19 +98,12 @@ record NodeFile(
         final long[] unchecked = lines.get(3);
         return new NodeFile(digest, new StartHistory(lines.get(1), lines.get(0)[1]), (int)level[0], (int)level[1],
             new Unchecked(unchecked[0], unchecked[1], unchecked[2]), lines.get(4)[0],
-            linesNamed(text, "journal").map(Journal::of).toList(), linesNamed(text, "peer")
-            .map(peer -> new Peer((int)peer[0], peer[1], peer[2], (int)optional(peer, 3), optional(peer, 4)))
-            .toList());
+            linesNamed(text, "journal").map(Journal::of).toList(), linesNamed(text, "peer").map(Peer::of).toList());
     }
 
     private static Stream<long[]> linesNamed(final List<String> text, final String name)
     {
         return text.stream().filter(line -> line.startsWith(name + ' ')).map(NodeFile::numbersOf);
-    }
-
-    private static long optional(final long[] numbers, final int index)
-    {
-        return index < numbers.length ? numbers[index] : 0;
     }
 
     private static long[] numbersOf(final String line)

@@ -6,7 +6,7 @@
  *   PeerGate ---&gt; NodeRecords ---&gt; StartHistory, FeatureLevel, RecordedJournal, NodeFile
  * </pre>
  *
- * May import: member.membership, clock, and the modules that this module depends on.
+ * May import: member.membership, clock, oldformats, and the modules that this module depends on.
  */
 @Internal
 package io.synod.member.peers;

@@ -16,7 +16,8 @@ final class LayerRules
 {
     /** The packages of {@code node} that a client may use. Its other packages are server code. */
     private static final Pattern CLIENT_PACKAGES = Pattern.compile(
-        "io\\.synod\\.(client(\\.(aeron|futures|logs|sharing))?|catalog|diagnosis|handle|options|runtime|upgrade)");
+        "io\\.synod\\.(client(\\.(aeron|futures|logs|sharing))?" +
+        "|catalog|diagnosis|handle|oldformats|options|runtime|upgrade)");
     /** The client code in {@code io.synod.node}, which also has the classes that start a member. */
     private static final Pattern CLIENT_FILES = Pattern.compile(
         ".*/io/synod/node/(SynodClient|FutureLog|NamedLog|ClusterAdmin|Admin\\w+|PendingChange)\\.java");

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 import io.synod.LogInfo;
 import io.synod.LogOptions;
@@ -37,14 +36,12 @@ import io.synod.topics.format.TopicParts;
  * converted/    the partitions as they are restored; deleted at the end
  * unfinished    exists from before the first drop; has the id of the new topic
  * finished      replaces that file at the end
- * late-records  commands that arrived during the drop, if any did
  * </pre>
  */
 record ConversionFiles(Path directory, TopicLogs names)
 {
     private static final String UNFINISHED = "unfinished";
     private static final String FINISHED = "finished";
-    private static final String LATE = "late-records";
 
     private Path backup(final int number)
     {
@@ -179,10 +176,5 @@ record ConversionFiles(Path directory, TopicLogs names)
     {
         FileTrees.tryDelete(converted());
         Files.move(directory.resolve(UNFINISHED), directory.resolve(FINISHED));
-    }
-
-    Optional<Path> lateRecords()
-    {
-        return Optional.of(directory.resolve(LATE)).filter(Files::exists);
     }
 }

@@ -25,6 +25,7 @@ import io.synod.tools.backup.TopicBackup;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.LogsTool;
 import io.synod.tools.cli.Mistakes;
+import io.synod.tools.oldformats.LateRecords;
 import io.synod.topics.compaction.Compaction;
 import io.synod.topics.format.TopicLogs;
 import io.synod.topics.format.TopicParts;
@@ -235,10 +236,9 @@ public final class TopicCompactCommand extends LogsTool
         return Exit.OK;
     }
 
-    /** The directory may be from a conversion that did not seal the topic. */
     private int reportLateRecords()
     {
-        return files.lateRecords().map(file -> printError("a producer has appended records while the topic was " +
+        return LateRecords.in(directory).map(file -> printError("a producer has appended records while the topic was " +
             "dropped. The topic lacks them, and " + file + " has them: send them again, and delete that file",
             Exit.INCOMPLETE)).orElse(Exit.OK);
     }

@@ -9,7 +9,7 @@
  *   RecoverCommand --&gt; SurvivingLogs                            after the loss of a majority
  * </pre>
  *
- * May import: tools.backup, tools.cluster, tools.cli, and the modules that tools depends on.
+ * May import: tools.backup, tools.cluster, tools.cli, tools.oldformats, and the modules that tools depends on.
  */
 @Internal
 package io.synod.tools.restore;

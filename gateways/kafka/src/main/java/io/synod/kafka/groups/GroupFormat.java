@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
+import io.synod.kafka.oldformats.OldGroups;
 import io.synod.messaging.codec.FieldReader;
 import io.synod.support.FieldWriter;
 
@@ -59,13 +60,9 @@ final class GroupFormat
         in.readAll(from -> readMember(from, nowNs)).forEach(group.roster::add);
         group.restore(in.readOneOf(List.of(Group.State.values())), in.readText(),
             new Group.Generation(in.readInt(), in.readText(), in.readText()), nowNs);
-        // A stored group may lack the following fields.
         final Iterator<Member> members = group.roster.all().iterator();
-        if (in.hasMore())
-        {
-            in.readAll(FieldReader::readLong).forEach(stamp -> members.next().stamp = stamp);
-        }
-        group.storeIdleNs(in.hasMore() ? in.readLong() : 0);
+        OldGroups.readStamps(in).forEach(stamp -> members.next().stamp = stamp);
+        group.storeIdleNs(OldGroups.readIdleNs(in));
         return group;
     }
 

@@ -4,7 +4,7 @@
  * a {@code CoordinatorContext}, so the simulator can run it too. Only {@code GatewayContext} uses a real thread and
  * clock.
  *
- * <p>May import {@code transactions}, {@code term}, {@code protocol} and {@code cluster}.
+ * <p>May import {@code transactions}, {@code term}, {@code protocol}, {@code cluster} and {@code oldformats}.
  */
 @Internal
 package io.synod.kafka.groups;

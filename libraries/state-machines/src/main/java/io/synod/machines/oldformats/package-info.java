@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Reads the snapshots that only earlier releases wrote.
+ * Reads the snapshots and commands that only earlier releases wrote.
  * <p>
- * May import: nothing of Synod.
+ * May import: {@code io.synod.support}.
  */
 @Internal
 package io.synod.machines.oldformats;
