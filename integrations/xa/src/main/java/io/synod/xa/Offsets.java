@@ -72,7 +72,7 @@ final class Offsets
     CompletableFuture<LogPosition> position(final String consumer, final List<String> patterns)
     {
         final String key = keys.filter(consumer);
-        final String filter = patterns.isEmpty() ? "none" : String.join("\n", new TreeSet<>(patterns));
+        final String filter = String.join("\n", new TreeSet<>(patterns));
         return store.commit(Txn.when(Condition.isMissing(key)).then(Op.put(key, text(filter))))
             .thenCompose(ignored -> store.get(key)).thenCompose(stored ->
             {

@@ -145,6 +145,7 @@ class SynodXaTest
         }
         store.delete(new BranchKeys(xa.application()).filter("billing")).get();
         assertEquals(1, xa.position("billing", client).get().nextSequence());
+        assertThrows(ExecutionException.class, xa.position("billing", client.filter("none"))::get);
     }
 
     @Test
