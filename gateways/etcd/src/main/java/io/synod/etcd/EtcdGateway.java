@@ -28,7 +28,6 @@ import io.synod.connections.ConnectionThreads;
 import io.synod.etcd.http.SharedPort;
 import io.synod.etcd.http.WebAccess;
 import io.synod.node.LoopLog;
-import io.synod.node.NodeBuilder;
 import io.synod.node.SynodNode;
 import io.synod.protocol.ConfigException;
 import io.synod.store.Store;
@@ -51,8 +50,6 @@ public final class EtcdGateway implements AutoCloseable
 {
     /** The maximum message size, as in etcd: 1.5 MiB plus gRPC and request overhead. The store's limits are lower. */
     private static final int MAX_REQUEST_BYTES = 2 << 20;
-    private static final int MAX_COMMAND_BYTES = 1600 << 10;
-    private static final int HEAD_BYTES = 4 << 10;
     private static final long KEEP_ALIVE_SECONDS = 5;
     /** How long {@link #close} waits for calls in progress. */
     private static final long CLOSE_SECONDS = 3;
@@ -122,17 +119,6 @@ public final class EtcdGateway implements AutoCloseable
                 // Ignore the error, because rethrowing would cancel the task. The next run may find enough heap.
             }
         }, intervalNs, intervalNs, TimeUnit.NANOSECONDS);
-    }
-
-    /**
-     * Sets a member's request size limit to etcd's 1.5 MiB, instead of 1 MiB.
-     *
-     * @return the same builder.
-     */
-    public static NodeBuilder withLongRequests(final NodeBuilder member)
-    {
-        return member.maxCommandLength(MAX_COMMAND_BYTES)
-            .option("limits.maxBatchLength", Integer.toString(MAX_COMMAND_BYTES + HEAD_BYTES));
     }
 
     /**

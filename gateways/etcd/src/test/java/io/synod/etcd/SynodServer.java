@@ -28,9 +28,9 @@ final class SynodServer implements AutoCloseable
 
     static SynodServer start(final Path directory) throws IOException
     {
-        final SynodNode node = EtcdGateway.withLongRequests(
-            SynodNode.builder(0, FreePorts.members(1), directory.resolve("member"))
-            .durability(Durability.WRITTEN)).stateMachine(new StoreMachine()).start();
+        final SynodNode node = SynodNode.builder(0, FreePorts.members(1), directory.resolve("member"))
+            .option("limits.maxCommandLength", "1600k").option("limits.maxBatchLength", "1604k")
+            .durability(Durability.WRITTEN).stateMachine(new StoreMachine()).start();
         return new SynodServer(node, gatewayOf(node));
     }
 

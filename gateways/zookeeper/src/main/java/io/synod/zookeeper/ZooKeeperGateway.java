@@ -26,7 +26,6 @@ import io.synod.connections.Exposure;
 import io.synod.machines.MachineLog;
 import io.synod.machines.MainMachine;
 import io.synod.node.LoopLog;
-import io.synod.node.NodeBuilder;
 import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
 import io.synod.protocol.ConfigException;
@@ -59,9 +58,6 @@ import io.synod.tree.TreeView;
  */
 public final class ZooKeeperGateway implements AutoCloseable
 {
-    /** The longest command: a ZooKeeper request of up to 1 MiB, plus the fields that the gateway adds to it. */
-    private static final int MAX_COMMAND_BYTES = 1600 << 10;
-    private static final int HEAD_BYTES = 4 << 10;
     static final int BACKLOG = 1_024;
     private static final long CLOSE_SECONDS = 3;
 
@@ -122,17 +118,6 @@ public final class ZooKeeperGateway implements AutoCloseable
     public static ReplicatedStateMachine host(final TreeMachine tree)
     {
         return new MainMachine(new StoreMachine()).add(TreeMachine.NAME, tree);
-    }
-
-    /**
-     * Sets a member's request size limit so that it accepts ZooKeeper's largest requests, of 1 MiB.
-     *
-     * @return the same builder.
-     */
-    public static NodeBuilder withLongRequests(final NodeBuilder member)
-    {
-        return member.maxCommandLength(MAX_COMMAND_BYTES)
-            .option("limits.maxBatchLength", Integer.toString(MAX_COMMAND_BYTES + HEAD_BYTES));
     }
 
     /**

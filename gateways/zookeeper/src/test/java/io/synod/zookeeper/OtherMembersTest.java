@@ -42,8 +42,8 @@ class OtherMembersTest
 
     private SynodNode launch(final int id, final ReplicatedStateMachine machine)
     {
-        final NodeBuilder builder = ZooKeeperGateway.withLongRequests(
-            SynodNode.builder(id, members, directory.resolve("member" + id)));
+        final NodeBuilder builder = SynodNode.builder(id, members, directory.resolve("member" + id))
+            .option("limits.maxCommandLength", "1600k").option("limits.maxBatchLength", "1604k");
         Steady.of(builder::option);
         return (machine == null ? builder : builder.stateMachine(machine)).start();
     }

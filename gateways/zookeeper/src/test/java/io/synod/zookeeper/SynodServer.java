@@ -97,9 +97,9 @@ final class SynodServer implements AutoCloseable
 
     static SynodNode startNode(final int id, final String members, final Path directory, final TreeMachine tree)
     {
-        return Steady.of(ZooKeeperGateway.withLongRequests(
-            SynodNode.builder(id, members, directory.resolve("member" + id)).durability(Durability.WRITTEN))
-            ::option).stateMachine(ZooKeeperGateway.host(tree)).start();
+        return Steady.of(SynodNode.builder(id, members, directory.resolve("member" + id))
+            .option("limits.maxCommandLength", "1600k").option("limits.maxBatchLength", "1604k")
+            .durability(Durability.WRITTEN)::option).stateMachine(ZooKeeperGateway.host(tree)).start();
     }
 
     private static SynodServer launch(
