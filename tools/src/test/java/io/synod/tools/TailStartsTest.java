@@ -16,8 +16,9 @@ import io.synod.node.SynodNode;
 import io.synod.tools.Processes.Run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** {@code synod tail} with {@code --since} and {@code --name}, against a member. */
+/** {@code synod tail} with {@code --since} and {@code --name}, and without a leader. */
 @Tag("once")
 @Tag("slow")
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
@@ -35,6 +36,26 @@ final class TailStartsTest
             Stream.of("tail", "--members", members, "--timeout", "60s"), Stream.of(options)).toArray(String[]::new));
         assertEquals(0, run.exitCode(), run.err());
         return run.out().lines().map(line -> line.split("  ", -1)[column]).toList();
+    }
+
+    @Test
+    void failsIfNoLeaderConfirmsTheEndOfTheLog() throws Exception
+    {
+        final String pair = String.join(",", Processes.addresses(2));
+        try (SynodNode first = SynodNode.builder(0, pair, directory.resolve("0")).start())
+        {
+            try (SynodNode second = SynodNode.builder(1, pair, directory.resolve("1")).start())
+            {
+                second.append("a", Codec.utf8()).get();
+                first.append("b", Codec.utf8()).get();
+            }
+
+            final Run run = Processes.synod("tail", "--members", pair, "--timeout", "3s");
+
+            assertEquals(1, run.exitCode(), run.err());
+            assertTrue(run.err().contains("no leader confirmed the end of the log"), run.err());
+            assertEquals(2, run.out().lines().count(), run.out());
+        }
     }
 
     @Test

@@ -6,7 +6,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -52,11 +56,13 @@ import io.synod.topics.format.TopicLogs;
         "  synod tail --name audit --move --members $M",
         "",
         "Exit codes: 0 all commands were printed; 1 the members stopped responding, the next command was " +
-            "truncated, or the cluster could not find or save the position; 2 usage error; 3 no member responds."
+            "truncated, no leader confirmed the end of the log, or the cluster could not find or save the position; " +
+            "2 usage error; 3 no member responds."
     })
 public final class TailCommand extends ClientCommand
 {
     private static final Duration SECOND = Duration.ofSeconds(1);
+    private static final long STOP_CHECK_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final String FIRST = "first";
     /** Lists, and the wildcards of NATS, MQTT, shells and SQL. */
     private static final Pattern FOREIGN_SYNTAX = Pattern.compile("[,;| >#+?%\\[]");
@@ -130,13 +136,13 @@ public final class TailCommand extends ClientCommand
         final ClientConfig config = config();
         try (StopSignal stop = new StopSignal())
         {
-            final long endSequence = lastDecidedSequence(config, stop);
-            if (endSequence < 0)
+            final long reportedSequence = lastDecidedSequence(config, stop);
+            if (reportedSequence < 0)
             {
                 return unreachable("no member of " + config.members() + " responds; run 'synod doctor' to find the " +
                     "cause. Keys: " + StatusFormat.keyHint(config.transport()));
             }
-            final int exitCode = print(config, fromSequence, endSequence, stop);
+            final int exitCode = print(config, fromSequence, reportedSequence, stop);
             if (exitCode != Exit.OK)
             {
                 TimeoutDiagnosis.probe(config).cause().ifPresent(this::printError);
@@ -219,8 +225,34 @@ public final class TailCommand extends ClientCommand
         }
     }
 
+    /**
+     * Asks the leader for the last decided sequence. A member's status can be far behind it, as after a restart. Empty
+     * if there is no answer; the subscription reports a lasting cause, such as a missing right.
+     */
+    private OptionalLong confirmedSequence(final OrderedLog all, final StopSignal stop) throws InterruptedException
+    {
+        final CompletableFuture<Long> end = all.endSequence();
+        for (long leftNs = timeoutNs; leftNs > 0 && !stop.isRequested(); leftNs -= STOP_CHECK_NS)
+        {
+            try
+            {
+                return OptionalLong.of(end.get(Math.min(leftNs, STOP_CHECK_NS), TimeUnit.NANOSECONDS) - 1);
+            }
+            catch (final TimeoutException ex)
+            {
+                // The loop checks the timeout and the stop signal.
+            }
+            catch (final ExecutionException ex)
+            {
+                break;
+            }
+        }
+        end.cancel(false);
+        return OptionalLong.empty();
+    }
+
     private int print(
-        final ClientConfig config, final long fromSequence, final long endSequence, final StopSignal stop)
+        final ClientConfig config, final long fromSequence, final long reportedSequence, final StopSignal stop)
         throws InterruptedException
     {
         final PrintWriter out = StandardOutput.buffered(out());
@@ -245,16 +277,29 @@ public final class TailCommand extends ClientCommand
                 printError("the log of a compacted partition has only its recent commands: 'synod topic consume' " +
                     "reads all its records");
             }
-            if (name != null)
+            final OptionalLong end = isFollowing ? OptionalLong.of(reportedSequence) : confirmedSequence(all, stop);
+            final int exitCode = read(run, fromSequence, end.orElse(reportedSequence));
+            if (exitCode == Exit.OK && end.isEmpty() && !stop.isRequested())
             {
-                return run.runNamed(name, since == null ? null : Start.time(since), fromSequence, limit, endSequence);
+                printError("no leader confirmed the end of the log within " + TimeOption.text(timeoutNs) +
+                    ", so commands after " + reportedSequence + " may be missing; run 'synod doctor'");
+                return Exit.FINDING;
             }
-            return since == null ?
-                run.run(fromSequence, limit, endSequence) : run.runFrom(Start.time(since), limit, endSequence);
+            return exitCode;
         }
         finally
         {
             out.flush();
         }
+    }
+
+    private int read(final TailRun run, final long fromSequence, final long endSequence) throws InterruptedException
+    {
+        if (name != null)
+        {
+            return run.runNamed(name, since == null ? null : Start.time(since), fromSequence, limit, endSequence);
+        }
+        return since == null ?
+            run.run(fromSequence, limit, endSequence) : run.runFrom(Start.time(since), limit, endSequence);
     }
 }
