@@ -166,11 +166,10 @@
                                 <copy todir="${tree}/kubernetes">
                                     <fileset dir="../kubernetes"/>
                                 </copy>
-                                <java classname="picocli.AutoComplete" classpath="../../tools/target/synod.jar" fork="true"
+                                <java classname="io.synod.tools.BashCompletion" fork="true"
+                                      classpath="${tree}/lib/synod.jar:${tree}/lib/synod-testing.jar"
                                       failonerror="true">
-                                    <arg line="--force --name synod --completionScript"/>
                                     <arg file="${tree}/synod.bash-completion"/>
-                                    <arg value="io.synod.tools.SynodCommand"/>
                                 </java>
                                 <!-- Same sources, same bytes. -->
                                 <touch datetime="${project.build.outputTimestamp}" pattern="yyyy-MM-dd'T'HH:mm:ssX">
