@@ -301,7 +301,7 @@ public final class NamedReplica
         return executor;
     }
 
-    /** See {@link io.synod.MachineContext#host}. */
+    /** See {@link io.synod.spi.ReplicaContext#host}. */
     public ReplicaHost host()
     {
         return host;

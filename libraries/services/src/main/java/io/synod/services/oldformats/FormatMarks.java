@@ -22,7 +22,7 @@ public final class FormatMarks
     /** Follows a request whose caller a member has left out, because format 1 seemed to be active. */
     private static final byte[] CALLER_WITHHELD = {'\t', '\r', '\t'};
 
-    /** Replaces the last brace of a call that a client has written for the {@link ReleasedMapping}. */
+    /** Replaces the last brace of a call that a client has written for the {@link JacksonMapping}. */
     private static final String JACKSON_FORM = "\t\r\t}";
 
     private FormatMarks()

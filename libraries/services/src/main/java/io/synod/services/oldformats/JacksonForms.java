@@ -12,7 +12,7 @@ import io.synod.services.contract.ServiceInterface;
 import io.synod.services.contract.ServiceMethod;
 import io.synod.services.json.Mappers;
 
-/** A client's side of the {@link ReleasedMapping}: it writes arguments, and reads results and events. */
+/** A client's side of the {@link JacksonMapping}: it writes arguments, and reads results and events. */
 public final class JacksonForms
 {
     private final ServiceInterface service;
