@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 /** Provides the name of the running release, which the build has recorded: the version, and the commit if known. */
 public final class Release
 {
-    /** For example {@code 2.0.0-SNAPSHOT+5d31bcc3}. */
+    /** For example {@code 2.0.0-SNAPSHOT+9dd17b4c}. */
     public static final String NAME = read();
 
     private Release()

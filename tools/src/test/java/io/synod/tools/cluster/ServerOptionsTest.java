@@ -63,7 +63,7 @@ final class ServerOptionsTest
         }
     }
 
-    /** Earlier releases started with these options, so they must not be rejected. */
+    /** The last release starts with these options, so they must not be rejected. */
     @ParameterizedTest
     @CsvSource({"limits.windowBytes=1100k, limits.windowBytes", "limits.maxBatchLength=1100k, limits.maxBatchLength"})
     void aLimitThatLeavesNoRoomForLongRequestsIsReported(final String option, final String name) throws IOException

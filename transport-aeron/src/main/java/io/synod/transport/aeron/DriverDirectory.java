@@ -44,7 +44,7 @@ final class DriverDirectory
         Set.of(CncFileDescriptor.CNC_FILE, EmbeddedDriver.LOSS_REPORT_FILE, "publications", "images");
     private static final Set<String> STREAM_DIRECTORIES = Set.of("publications", "images");
 
-    /** The heartbeat timeout for drivers of older Synod releases, which hold no lock. */
+    /** The heartbeat timeout for a driver whose directory has no lock file. */
     private static final long DEAD_AFTER_MS = DriverContexts.OWN_DRIVER_TIMEOUT_MS;
 
     /** The private parent directory, which this class creates and deletes; null if the user chose the directory. */
@@ -328,7 +328,7 @@ final class DriverDirectory
         final String pidAndSuffix = candidate.getFileName().toString().substring(prefix.length());
         // Any user can create this name, and could swap what is below it for links while it is being deleted.
         if (!pidAndSuffix.matches("[0-9]{1,18}-[0-9a-f]+") || !isOwnDirectory(candidate) ||
-            isOfEarlierVersion(candidate, Long.parseLong(pidAndSuffix.substring(0, pidAndSuffix.indexOf('-')))))
+            hasUnlockedOwner(candidate, Long.parseLong(pidAndSuffix.substring(0, pidAndSuffix.indexOf('-')))))
         {
             return;
         }
@@ -384,10 +384,10 @@ final class DriverDirectory
     }
 
     /**
-     * Whether an older Synod release, which holds no lock, is using the directory. That is possible even if the
-     * directory is empty, because it may have just been created.
+     * Whether a process is using a directory that has no lock file. A cleaner of temporary files may have deleted that
+     * file, until {@link #restore} creates it again, or the directory may have just been created.
      */
-    private static boolean isOfEarlierVersion(final Path candidate, final long pid) throws IOException
+    private static boolean hasUnlockedOwner(final Path candidate, final long pid) throws IOException
     {
         if (Files.exists(candidate.resolve(LOCK)))
         {

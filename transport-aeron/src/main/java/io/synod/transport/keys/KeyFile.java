@@ -55,6 +55,7 @@ public final class KeyFile
 {
     private static final String CLUSTER = "synod-keys 1";
     private static final String CLIENT = "synod-client-keys 1";
+    /** Existing key files have this word, so it cannot change. */
     private static final String SEE_GRANTS = "grants-need-release-0.2.0";
     private static final String GRANT = "grant";
     private static final Pattern BLANKS = Pattern.compile("\\s+");
