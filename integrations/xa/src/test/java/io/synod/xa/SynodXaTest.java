@@ -473,7 +473,7 @@ class SynodXaTest
     void continuesWithStoredKeysThatHaveNoPosition() throws Exception
     {
         final Properties released = new Properties();
-        try (InputStream in = SynodXaTest.class.getResourceAsStream("/store-0.1.0.properties"))
+        try (InputStream in = SynodXaTest.class.getResourceAsStream("/released/store-0.1.0.properties"))
         {
             released.load(in);
         }
