@@ -30,6 +30,7 @@ class TidyTest
         findings.addAll(PackageRules.check(FILES));
         findings.addAll(FolderRules.check(FILES));
         findings.addAll(ModuleRules.check(FILES));
+        findings.addAll(ReleaseRules.check(FILES));
 
         if (!findings.isEmpty())
         {
