@@ -33,6 +33,8 @@ final class PositionRules
     private final Entries entries;
     /** The last slot of this ballot that creates or removes a subscription, or changes its owner, filter or reader. */
     private long changeSlot;
+    /** Whether the window had no room for the last record of a filter or reader. */
+    private boolean isRecordRefused;
 
     PositionRules(final SavedPositions positions, final Pipeline pipeline, final Entries entries)
     {
@@ -69,9 +71,9 @@ final class PositionRules
             return holder != reader.id() ? Proposal.OTHER_READER :
                 save(name, offset, length, nextSequence, reader.filterId(), claimant);
         }
-        final long slot = save(name, offset, length, nextSequence, reader.filterId(), claimant);
-        final DirectBuffer taken = SavedPositions.readerRecord(name, offset, length, reader.id());
-        return slot < 0 ? slot : change(entries.propose(OwnerRecord.NEXT_SEQUENCE, taken, 0, taken.capacity()));
+        final long slot = lacksOnlyRecord(i, nextSequence, claimant) && hasFilter(i, reader.filterId()) ?
+            0 : save(name, offset, length, nextSequence, reader.filterId(), claimant);
+        return slot < 0 ? slot : proposeRecord(SavedPositions.readerRecord(name, offset, length, reader.id()));
     }
 
     /**
@@ -85,7 +87,7 @@ final class PositionRules
     {
         final int i = positions.find(name, offset, length);
         final long known = i == SavedPositions.NOT_FOUND ? SavedPositions.ANY_FILTER : positions.filterId(i);
-        if (filterId == SavedPositions.ANY_FILTER || filterId == known)
+        if (hasFilter(i, filterId))
         {
             return save(name, offset, length, nextSequence, claimant);
         }
@@ -98,13 +100,29 @@ final class PositionRules
             final String owner = positions.owner(i);
             return owner.isEmpty() || claimant.mayChange(owner) ? Proposal.OTHER_FILTER : Proposal.NOT_OWNER;
         }
-        final long slot = save(name, offset, length, nextSequence, claimant);
-        if (slot < 0)
-        {
-            return slot;
-        }
-        final DirectBuffer record = SavedPositions.filterRecord(name, offset, length, filterId);
-        return change(entries.propose(OwnerRecord.NEXT_SEQUENCE, record, 0, record.capacity()));
+        final long slot =
+            lacksOnlyRecord(i, nextSequence, claimant) ? 0 : save(name, offset, length, nextSequence, claimant);
+        return slot < 0 ? slot : proposeRecord(SavedPositions.filterRecord(name, offset, length, filterId));
+    }
+
+    private boolean hasFilter(final int i, final long filterId)
+    {
+        return filterId == SavedPositions.ANY_FILTER ||
+            i != SavedPositions.NOT_FOUND && filterId == positions.filterId(i);
+    }
+
+    /** Whether a repeated request can omit its position, which would again take the room that its record needs. */
+    private boolean lacksOnlyRecord(final int i, final long nextSequence, final Claimant claimant)
+    {
+        return isRecordRefused && mayMove(i, claimant) && nextSequence != SubscriptionDescriptor.REMOVED &&
+            nextSequence <= positions.nextSequence(i);
+    }
+
+    private long proposeRecord(final DirectBuffer record)
+    {
+        final long slot = entries.propose(OwnerRecord.NEXT_SEQUENCE, record, 0, record.capacity());
+        isRecordRefused = slot < 0;
+        return change(slot);
     }
 
     private long save(
@@ -145,15 +163,19 @@ final class PositionRules
         final DirectBuffer name, final int offset, final int length, final long timeNs, final Claimant claimant)
     {
         final int i = positions.find(name, offset, length);
-        final boolean isAllowed = i != SavedPositions.NOT_FOUND && (claimant.isAnonymous() ||
-            areOwnersDecided() && !positions.owner(i).isEmpty() && claimant.mayChange(positions.owner(i)));
-        if (!isAllowed)
+        if (!mayMove(i, claimant))
         {
             // This moves nothing, and makes the request wait or fail as any other would.
             return save(name, offset, length, FIRST_SEQUENCE, claimant);
         }
         final DirectBuffer record = positions.startTimeRecord(i, timeNs);
         return entries.propose(OwnerRecord.NEXT_SEQUENCE, record, 0, record.capacity());
+    }
+
+    private boolean mayMove(final int i, final Claimant claimant)
+    {
+        return i != SavedPositions.NOT_FOUND && (claimant.isAnonymous() ||
+            areOwnersDecided() && !positions.owner(i).isEmpty() && claimant.mayChange(positions.owner(i)));
     }
 
     private long move(final int i, final long nextSequence)

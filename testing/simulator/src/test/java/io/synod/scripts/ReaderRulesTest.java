@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.scripts;
 
+import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
@@ -18,6 +19,7 @@ import io.synod.protocol.TaggedCommand;
 import io.synod.quorum.Membership;
 import io.synod.replica.Replica;
 import io.synod.replica.ReplicaConfig;
+import io.synod.role.Limits;
 import io.synod.session.Claimant;
 import io.synod.session.NameReader;
 import io.synod.session.SavedPositions;
@@ -65,14 +67,19 @@ public final class ReaderRulesTest
         }
     }
 
-    /** Repeats a request as a member does for its client, and lets the result be decided. */
     private long finish(final LongSupplier request)
+    {
+        return finish(cluster, request);
+    }
+
+    /** Repeats a request as a member does for its client, and lets the result be decided. */
+    private static long finish(final DirectCluster members, final LongSupplier request)
     {
         long result = Proposal.WINDOW_FULL;
         for (int i = 0; i < 5 && result == Proposal.WINDOW_FULL; i++)
         {
             result = request.getAsLong();
-            cluster.run(SECOND_NS / 100);
+            members.run(SECOND_NS / 100);
         }
         return result;
     }
@@ -148,6 +155,26 @@ public final class ReaderRulesTest
     {
         assertTrue(saveAs(new NameReader(7, 1, false), 2) > 0);
         assertEquals(Proposal.OTHER_READER, saveAs(new NameReader(7, 2, false), 3));
+    }
+
+    @Test
+    void aReaderTakesItsNameThoughTheWindowHasOnlyOneSlot()
+    {
+        final Limits limits = new Limits(1, 16L << 20, 2 << 20, 1 << 20, 1024, 64, 256, 1024);
+        for (final Claimant claimant : List.of(Claimant.ANONYMOUS, ANN))
+        {
+            final DirectCluster narrow = new DirectCluster(IntStream.range(0, 3)
+                .mapToObj(id -> ReplicaConfig.defaults(id, Membership.ofVoters(3)).withLimits(limits)).toList());
+            narrow.run(3 * SECOND_NS);
+            final Replica replica = narrow.replica(narrow.leader());
+            for (long id = 1; id <= 2; id++)
+            {
+                final NameReader reader = new NameReader(7, id, true);
+                assertTrue(finish(narrow, () -> replica.savePosition(NAME, 0, 1, 1, reader, claimant)) > 0);
+                assertEquals(id, replica.positions().readerId(0));
+                assertEquals(7, replica.positions().filterId(0));
+            }
+        }
     }
 
     @Test
