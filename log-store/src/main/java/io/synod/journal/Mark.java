@@ -56,6 +56,7 @@ final class Mark implements AutoCloseable
     private int life;
     private long firstPosition;
     private volatile int format;
+    private boolean isFormatUnsynced;
     private long durablePosition;
     private long bootId;
     private int state;
@@ -194,7 +195,8 @@ final class Mark implements AutoCloseable
     /**
      * Moves the journal to the current format. The writer thread calls this before it appends an entry or a snapshot
      * record. Until then the directory keeps its format, so a member that could not join its cluster can still run the
-     * release that it had. Only the first call takes the lock.
+     * release that it had. Only the first call takes the lock. The next {@link #durable} syncs the change, so that the
+     * writer thread, which many logs may share, does not wait for the disk here.
      */
     void upgrade()
     {
@@ -203,6 +205,7 @@ final class Mark implements AutoCloseable
             synchronized (this)
             {
                 format = FORMAT_VERSION;
+                isFormatUnsynced = true;
                 store();
             }
         }
@@ -227,6 +230,11 @@ final class Mark implements AutoCloseable
     {
         durablePosition = newDurablePosition;
         store();
+        if (isFormatUnsynced)
+        {
+            isFormatUnsynced = false;
+            file.force(0, 2 * COPY_LENGTH);
+        }
     }
 
     /** Records a clean shutdown. Everything must have been synced. */

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import io.synod.journal.memory.BlockStorage;
 import io.synod.protocol.Entry;
 import io.synod.protocol.EntryChecksum;
 import io.synod.protocol.EntryKind;
@@ -68,6 +69,22 @@ final class MarkFormatTest
         }
     }
 
+    @Test
+    void theNewFormatIsSyncedWithTheFirstEntry()
+    {
+        final BlockStorage storage = new BlockStorage();
+        Journals.open(storage).close();
+        putFormat(storage.bytes(Mark.NAME), 6);
+        storage.makeDurable(Mark.NAME);
+        try (MappedJournal journal = Journals.open(storage))
+        {
+            Journals.append(journal, 1, 1);
+            Journals.settle(journal);
+
+            assertTrue(storage.isForced(Mark.NAME, 0, 2 * COPY_LENGTH));
+        }
+    }
+
     private MappedJournal open()
     {
         return Journals.open(DiskStorage.open(directory.resolve("journal")));
@@ -82,13 +99,18 @@ final class MarkFormatTest
     {
         open().close();
         final byte[] bytes = Files.readAllBytes(markFile());
-        for (int offset = 0; offset < bytes.length; offset += COPY_LENGTH)
+        putFormat(new UnsafeBuffer(bytes), format);
+        Files.write(markFile(), bytes);
+    }
+
+    private static void putFormat(final UnsafeBuffer mark, final int format)
+    {
+        for (int offset = 0; offset < mark.capacity(); offset += COPY_LENGTH)
         {
-            final UnsafeBuffer copy = new UnsafeBuffer(bytes, offset, COPY_LENGTH);
+            final UnsafeBuffer copy = new UnsafeBuffer(mark, offset, COPY_LENGTH);
             copy.putInt(FORMAT_OFFSET, format, ByteOrder.LITTLE_ENDIAN);
             SmallFile.putChecksum(copy, format == 1 ? 48 : 56);
         }
-        Files.write(markFile(), bytes);
     }
 
     private int newestFormat() throws IOException
