@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -17,6 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -28,6 +30,9 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 import io.synod.Codec;
+import io.synod.backup.BackupInput;
+import io.synod.backup.BackupReader;
+import io.synod.protocol.BatchDescriptor;
 import io.synod.testkit.LongForm;
 import io.synod.tools.backup.BackupCommand;
 import io.synod.tools.restore.TopicRestoreCommand;
@@ -50,6 +55,8 @@ final class TransactionBackupTest
     private static final int PARTITIONS = 3;
     private static final int BACKUPS = LongForm.count(1, 12);
     private static final String LONG_MS = "600000";
+    /** They fit in one batch of Kafka, but their headers exceed an entry. */
+    private static final int PACKED_RECORDS = 95_000;
 
     @TempDir
     private Path directory;
@@ -139,6 +146,69 @@ final class TransactionBackupTest
             assertTrue(cluster.node(0).metrics().contains("# TYPE synod_kafka_oldest_transaction_seconds "),
                 "an alert uses this metric");
         }
+    }
+
+    @Test
+    void packedBatchesAreCommittedAbortedAndRestored() throws Exception
+    {
+        try (KafkaCluster started = KafkaCluster.start(1))
+        {
+            cluster = started;
+            cluster.createTopic("orders", 1);
+            cluster.node(0).logs().alter("orders/0", options -> Topics.withBatches(options, true)).get();
+            cluster.awaitCatalog();
+            final KafkaProducer<String, String> producer = cluster.producer("transactional.id", "packing",
+                "transaction.timeout.ms", LONG_MS, "linger.ms", "60000", "batch.size", "1040000");
+            producer.initTransactions();
+            sendPacked(producer, "a");
+            producer.abortTransaction();
+            sendPacked(producer, "c");
+            producer.commitTransaction();
+            assertEquals(Map.of("c", (long)PACKED_RECORDS), committedValuesOf("orders"));
+
+            final Path backup = directory.resolve("backup");
+            run(new BackupCommand(), "--log orders " + backup);
+            run(new TopicRestoreCommand(), backup + " orders --as copy");
+
+            assertEquals(2, packedEntriesIn(backup));
+            assertEquals(Map.of("c", (long)PACKED_RECORDS), committedValuesOf("copy"));
+        }
+    }
+
+    private static void sendPacked(final KafkaProducer<String, String> producer, final String value)
+    {
+        producer.beginTransaction();
+        for (int i = 0; i < PACKED_RECORDS; i++)
+        {
+            final Future<?> unused = producer.send(new ProducerRecord<>("orders", 0, 1L, null, value));
+        }
+        producer.flush();
+    }
+
+    private int packedEntriesIn(final Path backup) throws Exception
+    {
+        final int logId = cluster.node(0).log("orders/0").logId();
+        final AtomicInteger packed = new AtomicInteger();
+        BackupReader.forEachEntry(BackupInput.of(backup.resolve(logId + ".synod")),
+            entry -> packed.addAndGet(BatchDescriptor.isPacked(entry) ? 1 : 0));
+        return packed.get();
+    }
+
+    /** Counts the values that Kafka's consumer reads. */
+    private Map<String, Long> committedValuesOf(final String topic) throws Exception
+    {
+        final TopicPartition partition = new TopicPartition(topic, 0);
+        final KafkaConsumer<String, String> consumer =
+            cluster.consumer("isolation.level", "read_committed", "max.poll.records", "100000");
+        consumer.assign(List.of(partition));
+        consumer.seekToBeginning(List.of(partition));
+        final Map<String, Long> counts = new HashMap<>();
+        // Each transaction has a marker after its records.
+        while (consumer.position(partition) <= 2L * PACKED_RECORDS)
+        {
+            consumer.poll(Duration.ofMillis(100)).forEach(record -> counts.merge(record.value(), 1L, Long::sum));
+        }
+        return counts;
     }
 
     private void assertWhole(final String name) throws Exception
