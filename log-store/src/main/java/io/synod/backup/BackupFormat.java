@@ -12,6 +12,8 @@ import io.synod.protocol.Entry;
 import io.synod.snapshot.SnapshotHead;
 import io.synod.snapshot.SnapshotInfo;
 
+import static io.synod.backup.BackupHead.FORMAT;
+import static io.synod.backup.BackupHead.PLAIN_FORMAT;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
@@ -24,9 +26,6 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  */
 final class BackupFormat
 {
-    /** Not 2, which marks a stream with the backups of several logs. That starts with the same magic number. */
-    static final int FORMAT = 4;
-
     static final int HEAD_LENGTH = 128;
     static final int ENTRY_HEAD_LENGTH = 64;
     static final int END_LENGTH = 64;
@@ -62,7 +61,7 @@ final class BackupFormat
         into.setMemory(0, HEAD_LENGTH, (byte)0);
         into.putLong(0, HEAD_MAGIC, LITTLE_ENDIAN);
         final byte[] skipped = head.skipped().encode();
-        into.putInt(8, FORMAT, LITTLE_ENDIAN);
+        into.putInt(8, head.format(), LITTLE_ENDIAN);
         into.putInt(SKIPPED_LENGTH_OFFSET, skipped.length, LITTLE_ENDIAN);
         into.putInt(SKIPPED_CHECKSUM_OFFSET, checksumOfText(skipped), LITTLE_ENDIAN);
         into.putBytes(HEAD_LENGTH, skipped);
@@ -99,7 +98,7 @@ final class BackupFormat
             throw new BackupDamage(file, 0, "is not a backup: specify a file written by 'synod backup'.");
         }
         final int format = head.getInt(8, LITTLE_ENDIAN);
-        if (format > 0 && format != FORMAT && !OldBackups.isOldFormat(format))
+        if (format > 0 && format != FORMAT && format != PLAIN_FORMAT && !OldBackups.isOldFormat(format))
         {
             throw new BackupDamage(file, 8, "has format " + format + ", but this release reads only up to " +
                 FORMAT + ": use the release that wrote it, or a newer one.");
@@ -114,7 +113,8 @@ final class BackupFormat
                 head.getLong(88, LITTLE_ENDIAN), head.getLong(96, LITTLE_ENDIAN), head.getInt(12, LITTLE_ENDIAN)),
             snapshotLength, head.getLong(56, LITTLE_ENDIAN), head.getLong(64, LITTLE_ENDIAN));
         return new BackupHead(head.getLong(16, LITTLE_ENDIAN), head.getLong(24, LITTLE_ENDIAN),
-            head.getLong(32, LITTLE_ENDIAN), head.getLong(40, LITTLE_ENDIAN), snapshot);
+            head.getLong(32, LITTLE_ENDIAN), head.getLong(40, LITTLE_ENDIAN), snapshot)
+            .withFormat(Math.max(format, PLAIN_FORMAT));
     }
 
     /** The length of the skipped lines that follow a head. */

@@ -2,6 +2,8 @@
 package io.synod.backup;
 
 import io.synod.protocol.Ballot;
+import io.synod.protocol.BatchDescriptor;
+import io.synod.protocol.Entry;
 import io.synod.snapshot.SnapshotHead;
 import io.synod.snapshot.SnapshotInfo;
 
@@ -14,10 +16,17 @@ import io.synod.snapshot.SnapshotInfo;
  * @param lastSlot  the last slot that the backup covers; {@code firstSlot - 1} if it has no entries.
  * @param snapshot the included snapshot, whose slot is between {@code firstSlot - 1} and {@code lastSlot}. Null if the
  *     member had no snapshot, in which case it has deleted no old entries, and {@code firstSlot} is 1.
+ * @param format    {@link #FORMAT} or {@link #PLAIN_FORMAT}.
  */
 public record BackupHead(
-    long clusterId, long writtenMs, long firstSlot, long lastSlot, SnapshotInfo snapshot, SkippedLines skipped)
+    long clusterId, long writtenMs, long firstSlot, long lastSlot, SnapshotInfo snapshot, SkippedLines skipped,
+    int format)
 {
+    /** The format for all entries. No backup has format 2, which marks a stream with the backups of several logs. */
+    public static final int FORMAT = 5;
+    /** The same layout, without refused commands and packed batches. Release 1.1.0 reads it. */
+    public static final int PLAIN_FORMAT = 4;
+
     /** The upper limit of slot and sequence numbers. Members apply the same limit to each other's messages. */
     static final long MAX_NUMBER = 1L << 62;
 
@@ -26,14 +35,25 @@ public record BackupHead(
         final long clusterId, final long writtenMs, final long firstSlot, final long lastSlot,
         final SnapshotInfo snapshot)
     {
-        this(clusterId, writtenMs, firstSlot, lastSlot, snapshot, SkippedLines.NONE);
+        this(clusterId, writtenMs, firstSlot, lastSlot, snapshot, SkippedLines.NONE, FORMAT);
     }
 
     /** Adds the lines that a replay of this backup can need. */
     public BackupHead with(final SkippedLines lines)
     {
         return new BackupHead(clusterId, writtenMs, firstSlot, lastSlot, snapshot,
-            firstSlot > 1 ? lines.after(snapshot.head()) : lines);
+            firstSlot > 1 ? lines.after(snapshot.head()) : lines, format);
+    }
+
+    public BackupHead withFormat(final int newFormat)
+    {
+        return new BackupHead(clusterId, writtenMs, firstSlot, lastSlot, snapshot, skipped, newFormat);
+    }
+
+    /** The lowest format of a backup that has this entry. */
+    public static int formatOf(final Entry entry)
+    {
+        return BatchDescriptor.isPacked(entry) || BatchDescriptor.hasRefusal(entry) ? FORMAT : PLAIN_FORMAT;
     }
 
     long snapshotLength()

@@ -46,6 +46,7 @@ public final class BackupSource implements AutoCloseable
     private long nextSequence;
     private long digest;
     private boolean isEnded;
+    private boolean isFormatTooLow;
 
     /**
      * Begins a backup of the snapshot and entries that {@code head} describes. {@code snapshot} is null if the backup
@@ -94,6 +95,12 @@ public final class BackupSource implements AutoCloseable
         return isEnded && blockOffset == blockLength;
     }
 
+    /** Whether {@link #read} has failed at an entry that needs a higher format than the head's. */
+    public boolean isFormatTooLow()
+    {
+        return isFormatTooLow;
+    }
+
     /** Copies as much of the current part as fits, or prepares the next part and returns 0. */
     private int readPart(final MutableDirectBuffer into, final int index, final int maxLength) throws IOException
     {
@@ -137,6 +144,12 @@ public final class BackupSource implements AutoCloseable
     private void beginEntry() throws IOException
     {
         find(slot);
+        isFormatTooLow = head.format() < BackupHead.FORMAT && head.format() < BackupHead.formatOf(entry);
+        if (isFormatTooLow)
+        {
+            throw new IOException("slot " + slot + " has an entry that is new in 2.0.0, but the backup has a format " +
+                "for 1.1.0: repeat it with the 'synod' command of 2.0.0");
+        }
         slot++;
         bodyLength = entry.length();
         bodyOffset = 0;

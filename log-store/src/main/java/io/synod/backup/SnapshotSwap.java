@@ -64,7 +64,8 @@ public final class SnapshotSwap
         throws IOException
     {
         final BackupHead head = new BackupHead(
-            old.clusterId(), old.writtenMs(), snapshot.head().slot() + 1, old.lastSlot(), snapshot.info());
+            old.clusterId(), old.writtenMs(), snapshot.head().slot() + 1, old.lastSlot(), snapshot.info())
+            .withFormat(old.format());
         final UnsafeBuffer chunk = new UnsafeBuffer(new byte[CHUNK_LENGTH]);
         final Entry[] current = new Entry[1];
         try (BackupSource source = new BackupSource(head, snapshot, (slot, into) -> copy(current[0], into)))

@@ -34,7 +34,8 @@ public final class SyntheticBackup
     public static void write(final Path file, final long writtenMs, final List<byte[]> commands) throws IOException
     {
         final long timeNs = TimeUnit.MILLISECONDS.toNanos(writtenMs);
-        final BackupHead head = new BackupHead(1, writtenMs, 1, commands.size() + 2L, null);
+        final BackupHead head =
+            new BackupHead(1, writtenMs, 1, commands.size() + 2L, null).withFormat(BackupHead.PLAIN_FORMAT);
         final UnsafeBuffer chunk = new UnsafeBuffer(new byte[1 << 16]);
         try (BackupSource source = new BackupSource(head, null, (slot, into) -> read(commands, timeNs, slot, into));
             OutputStream out = Files.newOutputStream(file))

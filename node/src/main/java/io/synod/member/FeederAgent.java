@@ -45,7 +45,7 @@ final class FeederAgent implements Agent
         metrics = member.metrics();
         disk = new DiskReport(member, journal);
         snapshots = member.snapshots().newTransfer(member.hasMachine());
-        backups = member.snapshots().newBackupSender(reader, member.hasMachine());
+        backups = member.snapshots().newBackupSender(reader, member.hasMachine(), member.wiring().level()::isCurrent);
         final Tuning tuning = member.config().tuning();
         feeds = new FeedTable(reader, tuning.commandsPart(), tuning.feedHeartbeatNs(), links.isNamedLog());
         this.onWork = onWork;

@@ -2,6 +2,7 @@
 package io.synod.retention;
 
 import java.io.IOException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -37,9 +38,10 @@ public final class BackupSender implements AutoCloseable
     {
     }
 
-    /** The parts of a member that a backup is made of. */
+    /** The parts of a member that a backup is made of. {@code isUpgraded} tells whether all members run 2.0.0. */
     public record Parts(
-        SnapshotStore store, SnapshotMailbox mailbox, EntryReader log, Consumer<Throwable> reports, Skips skips)
+        SnapshotStore store, SnapshotMailbox mailbox, EntryReader log, Consumer<Throwable> reports, Skips skips,
+        BooleanSupplier isUpgraded)
     {
     }
 
@@ -71,6 +73,8 @@ public final class BackupSender implements AutoCloseable
     /** The last request that was served or rejected, so that a late retry of it is ignored. */
     private Request lastServed;
     private long completed;
+    /** Whether a backup in the plain format has failed at an entry that needs the newest one. */
+    private boolean hasNewEntries;
 
     /**
      * If {@code hasMachine} is set, a backup's snapshot must include the state machine's state. {@code maxPartLength}
@@ -191,6 +195,7 @@ public final class BackupSender implements AutoCloseable
         {
             parts.reports.accept(unreadable);
             refusal = Refusals.UNREADABLE;
+            hasNewEntries |= source != null && source.isFormatTooLow();
         }
         if (request.outbox.sendBackupPart(request.backupId, position, refusal, piece, 0, 0))
         {
@@ -263,8 +268,18 @@ public final class BackupSender implements AutoCloseable
         }
         return new BackupSource(
             new BackupHead(clusterId, wallClockMs.getAsLong(), firstSlot, decidedThrough,
-                snapshot == null ? null : snapshot.info()).with(skipped),
+                snapshot == null ? null : snapshot.info()).with(skipped).withFormat(format()),
             snapshot, parts.log::read);
+    }
+
+    /**
+     * The head is sent before the entries are read. So the format depends on whether the log may have new entries. A
+     * client of 1.1.0 gets the plain format until that has failed, and then one that it reports as newer.
+     */
+    private int format()
+    {
+        return hasNewEntries || parts.isUpgraded.getAsBoolean() && !request.outbox.isOfPreviousRelease() ?
+            BackupHead.FORMAT : BackupHead.PLAIN_FORMAT;
     }
 
     private void end()

@@ -345,7 +345,7 @@ public final class Survivor implements AutoCloseable
         final ExtendedLog log =
             new ExtendedLog(journal::read, lastSlot, snapshot == null ? null : snapshot.head(), commands);
         final BackupHead head = new BackupHead(files.clusterId(), writtenMs, firstSlot, log.lastSlot(),
-            snapshot == null ? null : snapshot.info()).with(skipped);
+            snapshot == null ? null : snapshot.info()).with(skipped).withFormat(lowestFormat());
         final UnsafeBuffer piece = new UnsafeBuffer(new byte[PIECE_LENGTH]);
         try (BackupSource source = new BackupSource(head, snapshot, log))
         {
@@ -356,6 +356,17 @@ public final class Survivor implements AutoCloseable
                 length = source.read(piece, 0, PIECE_LENGTH);
             }
         }
+    }
+
+    /** The copy may be restored into a cluster that still has members of 1.1.0. */
+    private int lowestFormat()
+    {
+        int format = BackupHead.PLAIN_FORMAT;
+        for (long slot = firstSlot; slot <= lastSlot && format < BackupHead.FORMAT && journal.read(slot, entry); slot++)
+        {
+            format = BackupHead.formatOf(entry);
+        }
+        return format;
     }
 
     /** Returns null if there is no snapshot, and none is needed. */

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import io.synod.backup.BackupHead;
 import io.synod.backup.BackupWriter;
 import io.synod.backup.SkippedLines;
 import io.synod.protocol.Ballot;
@@ -22,6 +23,7 @@ import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.Entry;
 import io.synod.protocol.EntryChecksum;
 import io.synod.protocol.EntryKind;
+import io.synod.protocol.Rejection;
 import io.synod.snapshot.DiskSnapshotStorage;
 import io.synod.snapshot.SnapshotHead;
 import io.synod.snapshot.SnapshotStore;
@@ -53,6 +55,9 @@ final class BackupSenderTest
     private final EntryChecksum checksum = new EntryChecksum();
     private final UnsafeBuffer body = new UnsafeBuffer(new byte[BatchDescriptor.alignedLength(COMMAND_LENGTH)]);
     private long damagedSlot;
+    private long refusedSlot;
+    private long packedSlot;
+    private boolean isUpgraded;
     private long nowNs = Long.MIN_VALUE;
     private SnapshotStore store;
     private BackupSender sender;
@@ -63,6 +68,7 @@ final class BackupSenderTest
         private final BackupWriter writer;
         private int refusal;
         private boolean isFull;
+        private boolean isOfPreviousRelease;
 
         Client(final Path file) throws IOException
         {
@@ -96,6 +102,12 @@ final class BackupSenderTest
         }
 
         @Override
+        public boolean isOfPreviousRelease()
+        {
+            return isOfPreviousRelease;
+        }
+
+        @Override
         public void close() throws IOException
         {
             writer.close();
@@ -107,13 +119,18 @@ final class BackupSenderTest
     {
         store = SnapshotStore.open(new DiskSnapshotStorage(directory), true);
         sender = new BackupSender(
-            new BackupSender.Parts(store, mailbox, this::read, reports::add, () -> SkippedLines.NONE), false, 7,
-            () -> 1, PART_LENGTH);
+            new BackupSender.Parts(store, mailbox, this::read, reports::add, () -> SkippedLines.NONE, () -> isUpgraded),
+            false, 7, () -> 1, PART_LENGTH);
     }
 
     private boolean read(final long slot, final Entry into)
     {
         BatchDescriptor.putHeader(body, 0, 1, slot, COMMAND_LENGTH);
+        BatchDescriptor.putSubstitution(body, 0, slot == refusedSlot ? Rejection.LIMIT_REACHED : 0);
+        if (slot == packedSlot)
+        {
+            BatchDescriptor.markPacked(body, 0);
+        }
         into.slot(slot).ballot(Ballot.pack(1, 0)).originBallot(Ballot.pack(1, 0)).firstSequence(slot).timeNs(slot)
             .epoch(1).commandCount(1).kind(EntryKind.BATCH).body(body, 0, body.capacity());
         into.checksum(checksum.compute(into));
@@ -132,6 +149,46 @@ final class BackupSenderTest
             sender.work(SLOTS, nowNs);
             nowNs += STEP_NS;
         }
+    }
+
+    /** Returns 0 if the backup has failed. */
+    private int formatSentTo(final Client client, final long backupId) throws IOException
+    {
+        try (client)
+        {
+            sender.start(FIRST, client, BackupKind.COPY, backupId, SLOTS, RATE << 10);
+            work(100);
+            return client.refusal == Refusals.NONE ? client.writer.finish().head().format() : 0;
+        }
+    }
+
+    private Client previousClient(final String name) throws IOException
+    {
+        final Client client = client(name);
+        client.isOfPreviousRelease = true;
+        return client;
+    }
+
+    @Test
+    void aBackupHasThePlainFormatWhileAMemberOrTheClientHasThePreviousRelease() throws IOException
+    {
+        assertEquals(BackupHead.PLAIN_FORMAT, formatSentTo(client("mixed"), 1));
+        isUpgraded = true;
+        assertEquals(BackupHead.PLAIN_FORMAT, formatSentTo(previousClient("previous"), 2));
+        assertEquals(BackupHead.FORMAT, formatSentTo(client("upgraded"), 3));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aNewEntryIsNeverSentInThePlainFormat(final boolean isPacked) throws IOException
+    {
+        isUpgraded = true;
+        packedSlot = isPacked ? 7 : 0;
+        refusedSlot = isPacked ? 0 : 7;
+
+        assertEquals(0, formatSentTo(previousClient("first"), 1));
+        assertTrue(reports.get(0).getMessage().startsWith("slot 7 has an entry that is new"), reports::toString);
+        assertEquals(BackupHead.FORMAT, formatSentTo(previousClient("second"), 2));
     }
 
     @Test

@@ -138,6 +138,22 @@ public final class BatchDescriptor
         buffer.putByte(offset + SUBSTITUTION_OFFSET, (byte)cause);
     }
 
+    /** Whether an entry records a refused command, with or without a substitute. This examines a whole batch. */
+    public static boolean hasRefusal(final Entry entry)
+    {
+        final DirectBuffer body = entry.buffer();
+        final int limit = entry.offset() + (entry.kind() == EntryKind.BATCH ? entry.length() : 0);
+        for (int at = entry.offset(); at < limit; at += storedLength(body, at))
+        {
+            if (substitution(body, at) != 0)
+            {
+                return true;
+            }
+        }
+        return entry.kind() == EntryKind.REJECTION &&
+            Rejection.kind(Rejection.in(body, entry.offset())) == Rejection.REFUSED;
+    }
+
     /** Whether an entry may have commands with subjects. */
     public static boolean hasSubjects(final Entry entry)
     {

@@ -17,6 +17,7 @@ import java.util.function.Predicate;
 import io.synod.NamedLogs;
 import io.synod.OrderedLog;
 import io.synod.applier.HeapBudget;
+import io.synod.backup.BackupHead;
 import io.synod.backup.BackupInput;
 import io.synod.backup.BackupSummary;
 import io.synod.backup.Restore;
@@ -31,6 +32,7 @@ import io.synod.logs.LogPlan;
 import io.synod.logs.NamedConfig;
 import io.synod.logs.NodeContext;
 import io.synod.member.config.MemberConfig;
+import io.synod.member.peers.FeatureLevel;
 import io.synod.protocol.MemberSet;
 import io.synod.spi.ReservedProperties;
 import io.synod.support.FileTrees;
@@ -49,6 +51,7 @@ final class ReplicaImports implements AutoCloseable
 
     private final MemberConfig node;
     private final HeapBudget heap;
+    private final FeatureLevel level;
     private final NamedLogs logs;
     private final IntPredicate dropped;
     private final Predicate<LogPlan> holdsStateInHeap;
@@ -67,6 +70,7 @@ final class ReplicaImports implements AutoCloseable
         this.holdsStateInHeap = holdsStateInHeap;
         node = context.node();
         heap = context.heap();
+        level = context.gate().records().level();
         this.logs = logs;
         this.dropped = dropped;
         directories = new LogDirectories(node.directory());
@@ -151,6 +155,11 @@ final class ReplicaImports implements AutoCloseable
             staged.of(plan.id()), NamedConfig.journal(node.journal(), node.replica().limits(), plan.id()),
             source.through(), () -> staged.write(plan));
         checkHeap(plan, backup);
+        // Members of 1.1.0 refuse the format too, but the log could get a replica on one of them later.
+        if (backup.head().format() > BackupHead.PLAIN_FORMAT && !level.isCurrent())
+        {
+            throw new IOException("the backup needs release 2.0.0 on all members: complete the upgrade first");
+        }
         directories.rename(staged.of(plan.id()), directory);
         deleteIncomplete();
     }

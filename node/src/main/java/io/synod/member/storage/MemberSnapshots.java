@@ -2,6 +2,7 @@
 package io.synod.member.storage;
 
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 import org.agrona.CloseHelper;
@@ -64,10 +65,12 @@ public final class MemberSnapshots implements AutoCloseable
     }
 
     /** Creates the backup sender. It runs on the feeder thread, which may block on the disk. */
-    public BackupSender newBackupSender(final EntryReader log, final boolean hasMachine)
+    public BackupSender newBackupSender(
+        final EntryReader log, final boolean hasMachine, final BooleanSupplier isUpgraded)
     {
         return new BackupSender(
-            new BackupSender.Parts(store, mailbox, log, reports, () -> SkippedLines.read(config.directory())),
+            new BackupSender.Parts(
+                store, mailbox, log, reports, () -> SkippedLines.read(config.directory()), isUpgraded),
             hasMachine, config.identity().clusterId(), config.environment()::time, MemberConfig.MAX_PART_LENGTH);
     }
 

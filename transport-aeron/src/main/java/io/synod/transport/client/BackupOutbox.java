@@ -15,4 +15,10 @@ public interface BackupOutbox
      * If no more bytes will be sent, it is the reason, from {@link Refusals}.
      */
     boolean sendBackupPart(long backupId, long position, int refusal, DirectBuffer buffer, int offset, int length);
+
+    /** Whether the client runs 1.1.0, which refuses a backup in the newest format. */
+    default boolean isOfPreviousRelease()
+    {
+        return false;
+    }
 }

@@ -72,6 +72,12 @@ public final class CommandsEncoder implements CommandsOutbox, BackupOutbox
     }
 
     @Override
+    public boolean isOfPreviousRelease()
+    {
+        return PreviousClientSchema.is(clientVersion);
+    }
+
+    @Override
     public boolean sendBackupPart(
         final long backupId,
         final long position,

@@ -104,7 +104,8 @@ public final class SimSnapshots extends SimPart
         final JournalEntries log = parts.host.newReader();
         try (JournalReader reader = log.journal();
             BackupSender sender = parts.host.member().snapshots().newBackupSender(
-            new JournalEntries(reader, log.firstSequence()), parts.host.machine() != null))
+            new JournalEntries(reader, log.firstSequence()), parts.host.machine() != null,
+            parts.host.member().wiring().level()::isCurrent))
         {
             sender.start(1, (backupId, position, refusal, buffer, offset, partLength) ->
             {
