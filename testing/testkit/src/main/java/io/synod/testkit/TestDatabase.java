@@ -73,6 +73,12 @@ public abstract class TestDatabase implements AutoCloseable
     /** The signal that ends the server and its children at once, without a checkpoint. */
     abstract String crashSignal();
 
+    /** The server's TCP port on 127.0.0.1. The scripts of {@code testing/consumer} need it. */
+    public final int port()
+    {
+        return port;
+    }
+
     /** Opens a connection in auto-commit mode. */
     public final Connection connect() throws SQLException
     {
