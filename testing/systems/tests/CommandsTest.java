@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package bank;
 
-import io.synod.node.ClientConfig;
-import io.synod.node.NodeSetup;
-import io.synod.node.SynodNode;
-import java.util.function.UnaryOperator;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
