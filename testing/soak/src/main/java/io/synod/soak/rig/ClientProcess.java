@@ -24,7 +24,7 @@ import io.synod.testkit.JavaProcess;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** One process of the {@link Application}. Sends it orders, and passes its reported events to the ledger. */
+/** One process of the {@code Application}. Sends it orders, and passes its reported events to the ledger. */
 public final class ClientProcess extends JavaProcess
 {
     private static final long TIMEOUT_SECONDS = 300;
@@ -55,7 +55,7 @@ public final class ClientProcess extends JavaProcess
         stops.values().forEach(stop -> ledger.violate(Checker.UNEXPLAINED, stop));
     }
 
-    /** Sends one of the {@link Application}'s orders, such as {@code audit}, and returns its failure, if any. */
+    /** Sends one of the {@code Application}'s orders, such as {@code audit}, and returns its failure, if any. */
     public Optional<String> order(final String order) throws IOException, InterruptedException
     {
         process().getOutputStream().write((order + "\n").getBytes(UTF_8));
