@@ -337,7 +337,8 @@
     <sbe:message name="AnswersLost" id="37"
                  description="These answers are no longer kept">
         <field name="sessionId" id="1" type="SessionId" description="Whose"/>
-        <field name="throughRequestId" id="2" type="RequestId" description="Up to this request"/>
+        <field name="throughRequestId" id="2" type="RequestId" description="Up to this request; none with hasNoMachine"/>
+        <field name="hasNoMachine" id="3" type="int32" sinceVersion="7" description="1 if no request gets an answer, because the member has no state machine"/>
     </sbe:message>
 
     <sbe:message name="MachineStuck" id="52" description="Before each MemberState, while the state machine is stuck">

@@ -61,7 +61,7 @@ public final class NoMachine implements MachinePort
     @Override
     public void onAnswersAsked(final long connectionId, final long sessionId, final long fromRequest)
     {
-        answers.onMachineAnswer(connectionId, sessionId, AnswerLimits.NO_MACHINE, EMPTY, 0, 0);
+        answers.onNoMachine(connectionId, sessionId);
     }
 
     @Override

@@ -492,19 +492,20 @@ public final class ClientCore extends MemberCore
     @Override
     public void onMachineAnswer(
         final int memberId,
-        final long source,
+        final long nonce,
         final long result,
         final DirectBuffer buffer,
         final int offset,
         final int length)
     {
-        if (PendingQuery.isNonce(source))
+        queries.onAnswer(nonce, result, buffer, offset, length);
+    }
+
+    @Override
+    public void onNoMachine(final int memberId, final long session)
+    {
+        if (session == sessionId())
         {
-            queries.onAnswer(source, result, buffer, offset, length);
-        }
-        else if (source == sessionId())
-        {
-            // The leader runs no state machine, so the acknowledged commands will get no answers.
             commands.onAnswersLost();
         }
     }

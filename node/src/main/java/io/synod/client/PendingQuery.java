@@ -39,18 +39,10 @@ final class PendingQuery
         this.index = index;
     }
 
-    /**
-     * The id that the query's answer echoes. It is negative, which distinguishes it from the session id that a
-     * command's answer has in the same field.
-     */
+    /** The id that the query's answer echoes. It is negative, because members of 1.1.0 also send session ids there. */
     long nonce()
     {
         return Long.MIN_VALUE | id << INDEX_BITS | index;
-    }
-
-    static boolean isNonce(final long source)
-    {
-        return source < 0;
     }
 
     void copyFrom(final DirectBuffer buffer, final int offset, final int length)

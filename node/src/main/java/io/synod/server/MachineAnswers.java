@@ -78,6 +78,16 @@ public final class MachineAnswers
         }
     }
 
+    /** Tells a client that its commands get no replies. Under back pressure that is dropped, and it asks again. */
+    public void onNoMachine(final long connectionId, final long sessionId)
+    {
+        final Connection connection = connections.find(connectionId);
+        if (connection != null)
+        {
+            connection.answers.sendNoMachine(sessionId);
+        }
+    }
+
     /** Sends or queues an answer of the state machine. Returns false if the client's queue is full. */
     private boolean answer(
         final Connection connection,

@@ -215,7 +215,7 @@ final class WantedAnswersTest
             new MemberState().leader(Ballot.pack(1, 0), true).limits(1, 64, 100).log(1, 0, false));
         core.submit(COMMAND, 0, 8);
         ack(1);
-        core.onMachineAnswer(0, SESSION, -1, COMMAND, 0, 0);
+        core.onNoMachine(0, SESSION);
         said.take();
         for (int i = 0; i < 8; i++)
         {
@@ -229,7 +229,7 @@ final class WantedAnswersTest
     {
         offer(2);
         ack(1);
-        core.onMachineAnswer(0, SESSION, -1, COMMAND, 0, 0);
+        core.onNoMachine(0, SESSION);
         assertEquals(List.of("1 lost"), outcomes);
     }
 

@@ -136,6 +136,12 @@ final class Told implements ReplyOutbox
     }
 
     @Override
+    public boolean sendNoMachine(final long sessionId)
+    {
+        return tell("no machine");
+    }
+
+    @Override
     public boolean sendSavedPosition(final long nonce, final SavedPosition position, final long result)
     {
         return tell("position " + nonce + " " + position.name() + " " + position.nextSequence() + " " + result);

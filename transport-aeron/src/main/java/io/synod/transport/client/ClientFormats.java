@@ -115,6 +115,8 @@ final class ClientFormats
         .withBody(MachineAnswerDecoder.TEMPLATE_ID, MachineAnswerDecoder.BLOCK_LENGTH)
         .withBody(AnswerPartDecoder.TEMPLATE_ID, AnswerPartDecoder.BLOCK_LENGTH)
         .with(AnswersLostDecoder.TEMPLATE_ID, AnswersLostDecoder.BLOCK_LENGTH)
+        .grownAt(AnswersLostDecoder.TEMPLATE_ID, AnswersLostDecoder.hasNoMachineSinceVersion(),
+            AnswersLostDecoder.hasNoMachineEncodingOffset())
         .with(MachineStuckDecoder.TEMPLATE_ID, MachineStuckDecoder.BLOCK_LENGTH)
         .with(SkipStatusDecoder.TEMPLATE_ID, SkipStatusDecoder.BLOCK_LENGTH)
         .with(CommandSkippedDecoder.TEMPLATE_ID, CommandSkippedDecoder.BLOCK_LENGTH)

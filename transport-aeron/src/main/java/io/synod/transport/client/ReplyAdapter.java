@@ -40,6 +40,7 @@ import io.synod.transport.CountedFrames;
 import io.synod.transport.FieldRules;
 import io.synod.transport.FrameError;
 import io.synod.transport.FrameLayout;
+import io.synod.transport.upgrade.PreviousClientSchema;
 
 /**
  * Decodes members' responses and passes them to the client. Each frame is validated completely first. A valid frame
@@ -303,6 +304,11 @@ public final class ReplyAdapter extends CountedFrames
         {
             return FrameError.CODE;
         }
+        if (machineAnswer.result() == AnswerLimits.NO_MACHINE &&
+            PreviousClientSchema.isSession(frame.version(), machineAnswer.nonce()))
+        {
+            return onNoMachine(memberId, machineAnswer.nonce());
+        }
         inbox.onMachineAnswer(memberId, machineAnswer.nonce(), machineAnswer.result(), frame.buffer(),
             frame.bodyOffset(), frame.bodyLength());
         return FrameError.NONE;
@@ -541,12 +547,27 @@ public final class ReplyAdapter extends CountedFrames
     private FrameError onAnswersLost(final FrameLayout frame, final int memberId)
     {
         answersLost.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
+        if (!PreviousClientSchema.is(frame.version()) && answersLost.hasNoMachine() != 0)
+        {
+            return ClientRules.isFlag(answersLost.hasNoMachine()) ?
+                onNoMachine(memberId, answersLost.sessionId()) : FrameError.FLAGS;
+        }
         final FrameError request = ClientRules.checkRequest(answersLost.sessionId(), answersLost.throughRequestId());
         if (request == FrameError.NONE)
         {
             inbox.onAnswersLost(memberId, answersLost.sessionId(), answersLost.throughRequestId());
         }
         return request;
+    }
+
+    private FrameError onNoMachine(final int memberId, final long sessionId)
+    {
+        if (!ClientRules.isId(sessionId))
+        {
+            return FrameError.SESSION;
+        }
+        inbox.onNoMachine(memberId, sessionId);
+        return FrameError.NONE;
     }
 
     private FrameError onCommandSkipped(final FrameLayout frame, final int memberId)

@@ -254,7 +254,22 @@ public final class ReplyEncoder implements ReplyOutbox
     {
         answersLost.wrap(buffer, ClientHead.BLOCK)
             .sessionId(sessionId)
-            .throughRequestId(throughRequest);
+            .throughRequestId(throughRequest)
+            .hasNoMachine(0);
+        return head.send(AnswersLostEncoder.TEMPLATE_ID, AnswersLostEncoder.BLOCK_LENGTH, answersLost.limit());
+    }
+
+    @Override
+    public boolean sendNoMachine(final long sessionId)
+    {
+        if (PreviousClientSchema.is(clientVersion))
+        {
+            return sendMachineAnswer(sessionId, AnswerLimits.NO_MACHINE, buffer, 0, 0);
+        }
+        answersLost.wrap(buffer, ClientHead.BLOCK)
+            .sessionId(sessionId)
+            .throughRequestId(0)
+            .hasNoMachine(1);
         return head.send(AnswersLostEncoder.TEMPLATE_ID, AnswersLostEncoder.BLOCK_LENGTH, answersLost.limit());
     }
 

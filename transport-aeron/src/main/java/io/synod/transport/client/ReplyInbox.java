@@ -82,6 +82,10 @@ public interface ReplyInbox
     {
     }
 
+    default void onNoMachine(final int memberId, final long sessionId)
+    {
+    }
+
     /** Called before {@link #onMemberState} if the member's state machine is stuck. */
     default void onMachineStuck(final int memberId, final MachineMethod method)
     {

@@ -92,6 +92,9 @@ public interface ReplyOutbox
      */
     boolean sendAnswersLost(long sessionId, long throughRequest);
 
+    /** Reports that a session's commands get no results, because the member has no state machine. */
+    boolean sendNoMachine(long sessionId);
+
     /** Reports that the state machine is stuck. This holds for the next {@link #sendMemberState} only. */
     boolean sendMachineStuck(MachineMethod method);
 

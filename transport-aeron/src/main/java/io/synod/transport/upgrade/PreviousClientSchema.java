@@ -31,6 +31,12 @@ public final class PreviousClientSchema
         return !is(version) || wideWindow > 0;
     }
 
+    /** Whether the nonce of a MachineAnswer is a session id, to which a member without a state machine responds. */
+    public static boolean isSession(final int version, final long nonce)
+    {
+        return is(version) && nonce > 0;
+    }
+
     /** Whether the end of a session means that an atomic append is too long, unless its client has asked for it. */
     public static boolean mayMeanTooLong(final int version, final int reason)
     {

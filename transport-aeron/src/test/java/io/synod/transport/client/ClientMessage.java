@@ -77,6 +77,7 @@ enum ClientMessage
     ANSWER_PART,
     ANSWER_PART_LAST,
     ANSWERS_LOST,
+    NO_MACHINE,
     MACHINE_STUCK,
     STATUS,
     STATUS_ALONE,
@@ -192,6 +193,7 @@ enum ClientMessage
             case REJECTED_REPLACED ->
                 to.answers().sendAcks(rejected(Rejection.ofSubstitute(Rejection.LIMIT_REACHED, 1001), 1));
             case FEED_STATE_DAMAGED -> to.commands().sendFeedState(3, 1003, Refusals.DAMAGED);
+            case NO_MACHINE -> to.answers().sendNoMachine(SESSION);
             case SESSION_EXPIRED -> to.answers().sendSessionExpired(SESSION, 41);
             case APPEND_ATOMIC -> to.requests().sendAppend(threeCommands(AppendRequest.ATOMIC));
             case APPEND_WIDE -> to.requests().sendAppend(threeCommands(AppendRequest.PLAIN).wideAfter(3));

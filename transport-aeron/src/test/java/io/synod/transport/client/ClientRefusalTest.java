@@ -327,6 +327,7 @@ class ClientRefusalTest
             part(FrameError.PART, "part before the beginning", SESSION, 1, 1, -1, 8),
             part(FrameError.PART, "part past the end", SESSION, 1, 1, 5, 8),
             answer(FrameError.SESSION, "lost for none", to -> to.sendAnswersLost(0, 1)),
+            answer(FrameError.SESSION, "no machine for none", to -> to.sendNoMachine(0)),
             answer(FrameError.REQUEST_ID, "lost none", to -> to.sendAnswersLost(SESSION, 0)));
     }
 

@@ -84,6 +84,19 @@ class ClientUpgradeTest
     }
 
     @Test
+    void thePreviousReleaseReportsAMissingStateMachineAsTheAnswerToASession()
+    {
+        final long query = Long.MIN_VALUE + 17;
+        final Consumer<Outboxes> toSession = to -> to.answers().sendNoMachine(17);
+
+        assertArrives(toPrevious(toSession),
+            () -> today.inbox().onMachineAnswer(ClientFrames.MEMBER, 17, AnswerLimits.NO_MACHINE, EMPTY, 0, 0));
+        assertArrives(fromPrevious(toSession), () -> today.inbox().onNoMachine(ClientFrames.MEMBER, 17));
+        assertArrives(fromPrevious(to -> to.answers().sendMachineAnswer(query, AnswerLimits.NO_MACHINE, EMPTY, 0, 0)),
+            () -> today.inbox().onMachineAnswer(ClientFrames.MEMBER, query, AnswerLimits.NO_MACHINE, EMPTY, 0, 0));
+    }
+
+    @Test
     void thePreviousReleaseHasRejectionsAmongItsAcknowledgements()
     {
         final AckRuns runs = new AckRuns().start(17, 1);

@@ -395,6 +395,13 @@ final class RangeInboxes implements Inboxes
     }
 
     @Override
+    public void onNoMachine(final int memberId, final long sessionId)
+    {
+        from(memberId);
+        isId(sessionId);
+    }
+
+    @Override
     public void onMachineStuck(final int memberId, final MachineMethod method)
     {
         from(memberId);
