@@ -385,6 +385,7 @@
         <field name="isAutomatic" id="5" type="int32" description="1 if the member allows an activation without an operator"/>
         <field name="stored" id="7" type="int32" description="The oldest version of a service that a snapshot may need, or 0"/>
         <field name="detailHash" id="8" type="int64" description="Of the full description; any value"/>
+        <field name="serviceHash" id="9" type="int64" sinceVersion="7" description="Of a service's description and code, as in VersionReport; 0 for another state machine"/>
         <data name="names" id="6" type="body" description="ASCII: the state machine's name, a space and the log's; each may be empty"/>
     </sbe:message>
 

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -135,19 +136,28 @@ public final class VersionDiagnosis
     private long deviating(final String machine)
     {
         final int newest = newest(machine);
-        final long hash = byMachine.get(machine).values().stream().filter(version -> version.supported() == newest)
-            .findFirst().orElseThrow().schemaHash();
+        final long having = membersWith(machine, version -> version.supported() == newest);
         // Once a version is active, builds may differ in whether they still have the code that it has replaced.
-        return membersWith(machine, version -> version.supported() == newest && version.schemaHash() != hash) |
-            (newest > active(machine) ? deviatingInDetail(machine, newest) : MemberSet.EMPTY);
+        final boolean isPending = newest > active(machine);
+        if ((having & membersWithDetails(machine, each -> each.serviceHash() == 0)) == MemberSet.EMPTY)
+        {
+            // Each member checks a service's code against the activation in the log.
+            return isPending ? deviatingIn(machine, having, VersionDetails::serviceHash) : MemberSet.EMPTY;
+        }
+        final long hash = byMachine.get(machine).get(MemberSet.first(having)).schemaHash();
+        return having & membersWith(machine, version -> version.schemaHash() != hash) |
+            (isPending ? deviatingIn(machine, having, VersionDetails::hash) : MemberSet.EMPTY);
     }
 
-    private long deviatingInDetail(final String machine, final int newest)
+    private long deviatingIn(final String machine, final long among, final ToLongFunction<VersionDetails> hash)
     {
-        final long comparable = membersWith(machine, version -> version.supported() == newest) &
-            membersWithDetails(machine, each -> each.hash() != 0);
-        return comparable == MemberSet.EMPTY ? comparable : comparable &
-            membersWithDetails(machine, each -> each.hash() != detailsOf(machine, MemberSet.first(comparable)).hash());
+        final long comparable = among & membersWithDetails(machine, each -> hash.applyAsLong(each) != 0);
+        if (comparable == MemberSet.EMPTY)
+        {
+            return comparable;
+        }
+        final long first = hash.applyAsLong(detailsOf(machine, MemberSet.first(comparable)));
+        return comparable & membersWithDetails(machine, each -> hash.applyAsLong(each) != first);
     }
 
     private long membersWithDetails(final String machine, final Predicate<VersionDetails> test)

@@ -138,6 +138,12 @@ public final class VersionedPart
         return detailHash;
     }
 
+    /** The hash of the {@link #current} form; 0 unless the state machine is a service. */
+    public long serviceHash()
+    {
+        return build == null ? 0 : current.hash();
+    }
+
     /** No snapshot of this member needs an older version than this one; 0 unless the state machine is a service. */
     public int stored()
     {

@@ -243,7 +243,8 @@ public final class MemberMetrics
     {
         final Map<MachineVersion, VersionDetails> details = new HashMap<>();
         versions.forEach(part -> reported.stream().filter(version -> version.machine().equals(part.name()))
-            .forEach(version -> details.put(version, new VersionDetails(part.detailHash(), part.stored()))));
+            .forEach(version ->
+                details.put(version, new VersionDetails(part.detailHash(), part.serviceHash(), part.stored()))));
         return details;
     }
 

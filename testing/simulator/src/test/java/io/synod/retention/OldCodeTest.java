@@ -136,7 +136,7 @@ public final class OldCodeTest
             final MemberStatus status = new MemberStatus();
             IntStream.range(0, 3).forEach(peer -> status.peers.add(new MemberStatus.Peer(peer, true, 0, 0, 0, 0)));
             status.versions.add(new MachineVersion("", "", 2, 2, 1, true));
-            status.versionDetails(Map.of(status.versions.get(0), new VersionDetails(1, stored[id])));
+            status.versionDetails(Map.of(status.versions.get(0), new VersionDetails(1, 1, stored[id])));
             return new ClusterAdmin.Answer(new MemberAddress(id, "127.0.0.1", 20_000 + id), null, status);
         }).toList());
     }

@@ -129,6 +129,8 @@ final class ClientFormats
         .withBody(NamedLogsStatusDecoder.TEMPLATE_ID, NamedLogsStatusDecoder.BLOCK_LENGTH)
         .withBody(PlacementStatusDecoder.TEMPLATE_ID, PlacementStatusDecoder.BLOCK_LENGTH)
         .withBody(VersionStatusDecoder.TEMPLATE_ID, VersionStatusDecoder.BLOCK_LENGTH)
+        .grownAt(VersionStatusDecoder.TEMPLATE_ID, VersionStatusDecoder.serviceHashSinceVersion(),
+            VersionStatusDecoder.serviceHashEncodingOffset())
         .withBody(AlarmDecoder.TEMPLATE_ID, AlarmDecoder.BLOCK_LENGTH)
         .with(StartFoundDecoder.TEMPLATE_ID, StartFoundDecoder.BLOCK_LENGTH)
         .with(SnapshotTakenDecoder.TEMPLATE_ID, SnapshotTakenDecoder.BLOCK_LENGTH)

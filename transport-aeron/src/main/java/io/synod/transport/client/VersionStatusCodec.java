@@ -9,6 +9,7 @@ import io.synod.codecs.client.VersionStatusEncoder;
 import io.synod.transport.FieldRules;
 import io.synod.transport.FrameError;
 import io.synod.transport.FrameLayout;
+import io.synod.transport.upgrade.PreviousClientSchema;
 
 /** Writes and reads the VersionStatus message. It allocates, which is acceptable as status requests are rare. */
 final class VersionStatusCodec
@@ -29,7 +30,8 @@ final class VersionStatusCodec
             .active(version.active())
             .isAutomatic(version.isAutomatic() ? 1 : 0)
             .stored(details.stored())
-            .detailHash(details.hash());
+            .detailHash(details.hash())
+            .serviceHash(details.serviceHash());
         return head.sendWithText(
             VersionStatusEncoder.TEMPLATE_ID, VersionStatusEncoder.BLOCK_LENGTH,
             version.machine() + " " + version.log());
@@ -54,9 +56,10 @@ final class VersionStatusCodec
         {
             return FrameError.CODE;
         }
+        final long serviceHash = PreviousClientSchema.is(frame.version()) ? 0 : decoder.serviceHash();
         inbox.onVersionStatus(memberId, decoder.nonce(), new MachineVersion(names.group(2), names.group(1),
             decoder.supported(), decoder.active(), decoder.schemaHash(), decoder.isAutomatic() == 1),
-            new VersionDetails(decoder.detailHash(), stored));
+            new VersionDetails(decoder.detailHash(), serviceHash, stored));
         return FrameError.NONE;
     }
 }

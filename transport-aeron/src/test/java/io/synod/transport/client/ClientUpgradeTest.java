@@ -97,6 +97,16 @@ class ClientUpgradeTest
     }
 
     @Test
+    void theHashOfAServiceArrives()
+    {
+        final MachineVersion version = new MachineVersion("", "bank", 2, 1, 5, true);
+        final VersionDetails details = new VersionDetails(6, -7, 1);
+
+        assertArrives(ClientFrames.of(to -> to.answers().sendVersionStatus(1, version, details)),
+            () -> today.inbox().onVersionStatus(ClientFrames.MEMBER, 1, version, details));
+    }
+
+    @Test
     void thePreviousReleaseHasRejectionsAmongItsAcknowledgements()
     {
         final AckRuns runs = new AckRuns().start(17, 1);
