@@ -9,6 +9,8 @@ public final class NodeState
     public int senderId;
     /** From the frame's header; ignored when sending. */
     public long senderDigest;
+    /** In the frame's header: the number of the sender's membership; 0 if it runs 1.1.0. */
+    public int epoch;
     public long mark;
     public long recordedDigest;
     public long recordedMark;

@@ -3,6 +3,7 @@ package io.synod.transport;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.codecs.peer.FrameHeaderEncoder;
 import io.synod.codecs.peer.NodeStateDecoder;
 import io.synod.codecs.peer.NodeStateEncoder;
 
@@ -18,6 +19,7 @@ public final class NodeStateChannel extends CountedFrames
 
     private static final int KNOWN_FLAGS = 0b1;
 
+    private final FrameHeaderEncoder header = new FrameHeaderEncoder();
     private final NodeStateEncoder encoder = new NodeStateEncoder();
     private final NodeStateDecoder decoder = new NodeStateDecoder();
     private final FrameHead head;
@@ -43,7 +45,8 @@ public final class NodeStateChannel extends CountedFrames
             .volume(state.volume)
             .recordedVolume(state.recordedVolume)
             .flags().clear().wantsAnswer(state.wantsAnswer);
-        return head.to(to).send(TEMPLATE_ID, NodeStateEncoder.BLOCK_LENGTH, encoder.limit());
+        header.wrap(head.to(to).buffer, 0).epoch(state.epoch);
+        return head.send(TEMPLATE_ID, NodeStateEncoder.BLOCK_LENGTH, encoder.limit());
     }
 
     /** Validates a frame and decodes it into {@code state}. Returns whether it was accepted. */
@@ -62,6 +65,7 @@ public final class NodeStateChannel extends CountedFrames
         }
         state.senderId = check.senderId();
         state.senderDigest = check.header.incarnationDigest();
+        state.epoch = check.header.epoch();
         state.mark = decoder.mark();
         state.recordedDigest = decoder.recordedDigest();
         state.recordedMark = decoder.recordedMark();

@@ -204,7 +204,11 @@ public final class PeerGate
         if (isMember(peer, state.senderDigest))
         {
             records.record(peer, state.senderDigest, state.mark);
-            recordVersion(peer, origin.version());
+            // A newer membership may have a member that this node does not know, and that has not been upgraded.
+            if (state.epoch <= membership.epoch())
+            {
+                recordVersion(peer, origin.version());
+            }
             records.recordVolume(peer, state.volume);
             records.level.raiseTo(state.featureLevel);
             records.unchecked.merge(state.doubtThroughNs, state.doubtEndNs, state.doubtLagNs);
@@ -293,6 +297,7 @@ public final class PeerGate
 
     private boolean sendTo(final int peer)
     {
+        state.epoch = membership.epoch();
         state.wantsAnswer = !MemberSet.contains(checked, peer);
         // The peer must keep its record until this node has been checked against it.
         state.mark = state.wantsAnswer ? 0 : records.mark();

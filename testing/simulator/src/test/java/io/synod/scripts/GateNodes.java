@@ -44,6 +44,8 @@ final class GateNodes
     private final Path root;
     private final Node[] nodes = new Node[COUNT];
     private final long[] digests = { 10, 11, 12 };
+    private int epoch = 1;
+    private int absentMembers;
     private long nowNs = 1;
     /** Rising ids are the worst case: a copy's new mark is then above the peers' record of the same generation. */
     private int startId;
@@ -141,12 +143,14 @@ final class GateNodes
 
     private CurrentMembership newMembership()
     {
+        final int size = COUNT + absentMembers;
         final UnsafeBuffer description = new UnsafeBuffer(
-            new byte[MembershipDescriptor.HEADER_LENGTH + COUNT * MembershipDescriptor.memberLength(0)]);
-        int at = MembershipDescriptor.putHeader(description, 0, 1, 2, 2, MemberSet.ofFirst(COUNT), MemberSet.EMPTY);
-        for (final long digest : digests)
+            new byte[MembershipDescriptor.HEADER_LENGTH + size * MembershipDescriptor.memberLength(0)]);
+        final long voters = MemberSet.ofFirst(COUNT);
+        int at = MembershipDescriptor.putHeader(description, 0, epoch, 2, 2, voters, MemberSet.ofFirst(size) & ~voters);
+        for (int id = 0; id < size; id++)
         {
-            at += MembershipDescriptor.putMember(description, at, digest, "");
+            at += MembershipDescriptor.putMember(description, at, id < COUNT ? digests[id] : 100 + id, "");
         }
         return new CurrentMembership(description, 0);
     }
@@ -199,6 +203,13 @@ final class GateNodes
     void replace(final int id)
     {
         digests[id] += COUNT;
+    }
+
+    /** Changes the membership to have this many further members, which never run. Nodes that start later know it. */
+    void changeAbsentMembers(final int count)
+    {
+        absentMembers = count;
+        epoch++;
     }
 
     byte[] copy(final int id) throws IOException

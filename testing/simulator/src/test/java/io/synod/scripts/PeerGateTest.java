@@ -255,6 +255,23 @@ public final class PeerGateTest
     }
 
     @Test
+    void aMemberThatHasMissedAnAdditionDoesNotRaiseTheLevel()
+    {
+        final GateNodes nodes = new GateNodes(root);
+        nodes.start(2);
+        nodes.changeAbsentMembers(1);
+        nodes.start(0);
+        nodes.start(1);
+        nodes.runSeconds(11);
+        assertFalse(nodes.level(2).isCurrent());
+
+        nodes.changeAbsentMembers(0);
+        nodes.start(2);
+        nodes.runSeconds(3);
+        assertTrue(nodes.level(2).isCurrent());
+    }
+
+    @Test
     void thePreviousLevelIsAnnouncedOnlyAfterHearingAllMembers() throws IOException
     {
         final GateNodes nodes = new GateNodes(root);

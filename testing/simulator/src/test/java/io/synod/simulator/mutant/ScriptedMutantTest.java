@@ -56,6 +56,7 @@ final class ScriptedMutantTest
             "peer.id(), 0)"),
         Mutant.of("A replacement inherits its predecessor's version", LEVEL, GATE,
             "isMember(peer, records.digestOf(peer)) ?", "true ?"),
+        Mutant.of("An outdated membership raises the level", LEVEL, GATE, "state.epoch <= membership.epoch()", "true"),
         Mutant.of("A level is announced before all members are heard", LEVEL, GATE,
             "state.featureLevel = records.level.floor();", "state.featureLevel = records.level.get();"),
         Mutant.of("A member takes part beside one that is too old", LEVEL, GATE, "!isMajorityCurrent()", "false"),
