@@ -191,6 +191,31 @@ public interface ReplicatedStateMachine
     }
 
     /**
+     * Passes each state machine that this one runs and that contains no others, with its key as in {@link
+     * #versionParts}.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag")
+    @Internal
+    default void leafParts(final ObjLongConsumer<ReplicatedStateMachine> parts)
+    {
+        parts.accept(this, 0);
+    }
+
+    /**
+     * Returns the one of the {@link #leafParts} that a command is for; this state machine if there is none.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag")
+    @Internal
+    default ReplicatedStateMachine leafOf(final Command command)
+    {
+        return this;
+    }
+
+    /**
      * Returns the named state machines that this one runs or has removed, without those that are nested in them. It has
      * no side effects, and may precede {@link #onStart}.
      *

@@ -32,6 +32,7 @@
  *     {@code ReplicatedStateMachine.versionParts}, {@code StateLimit.authorizeTargets}, {@code Versioned.schema},
  *     {@code Versioned.onActivation}, {@code Versioned.serviceState}, {@code Versioned.serviceBuild},
  *     {@code Versioned.wrap}, {@code ReplicatedStateMachine.onTimerSkipped}, {@code ReplicatedStateMachine.namedParts},
+ *     {@code ReplicatedStateMachine.leafParts}, {@code ReplicatedStateMachine.leafOf},
  *     {@code ReplicatedStateMachine.lacksDigest}, {@code ReplicatedStateMachine.onLimitHidden} (in its timers)
  * </ul>
  * <p>

@@ -19,6 +19,7 @@ import io.synod.machine.Applier;
 import io.synod.machine.DigestHistory;
 import io.synod.machine.MachineCalls;
 import io.synod.machine.MachineQuery;
+import io.synod.machine.RawReplayProof;
 import io.synod.machine.ReplayProof;
 import io.synod.machine.ResultsFile;
 import io.synod.machine.ServiceStates;
@@ -57,6 +58,7 @@ public final class ApplierAgent implements Agent
     private final MachineQueries queries;
     private final BadSteps badSteps;
     private final ReplayProof proof;
+    private final RawReplayProof rawProof;
     /** Held by the thread that uses the machine. */
     private final ReentrantLock turn = new ReentrantLock();
     /** Whether the machine may be used. False before startup, during a turn, and after a turn that threw. */
@@ -105,6 +107,7 @@ public final class ApplierAgent implements Agent
         snapshots =
             new MachineSnapshots(applier, store, mailbox.snapshots(), mailbox.snapshots().trial(), mailbox::report);
         proof = new ReplayProof(applier, history, results, mailbox::report);
+        rawProof = new RawReplayProof(applier, history, results, mailbox::report);
         mailbox.shortWork(this::applyShort);
     }
 
@@ -216,7 +219,8 @@ public final class ApplierAgent implements Agent
         // Publish the progress and wake the replica thread first, because a query may take a long time.
         mailbox.snapshots().onApplied(applier.appliedThrough());
         outbox.wakeReplica();
-        final int asked = !proof.isPending() && mayApply && mailbox.health().mayAnswer() ? queries.work() : 0;
+        final boolean isProved = !proof.isPending() && !rawProof.isPending();
+        final int asked = isProved && mayApply && mailbox.health().mayAnswer() ? queries.work() : 0;
         if (asked > 0)
         {
             comparison.onQueries();
@@ -245,6 +249,16 @@ public final class ApplierAgent implements Agent
             proof.check(members, mailbox.health().storedThrough);
             proof.work(clock.nanoTime(), members);
         }
+        if (rawProof.hasMachines() && !mailbox.snapshots().isBlocked())
+        {
+            if (mailbox.health().isOutvoted)
+            {
+                rawProof.onOutvoted();
+            }
+            rawProof.check(
+                MemberSet.size(mailbox.health().members) == 0 ? Long.MAX_VALUE : mailbox.health().storedThrough);
+            rawProof.work(clock.nanoTime());
+        }
     }
 
     private int tryMigrations()
@@ -262,7 +276,7 @@ public final class ApplierAgent implements Agent
     {
         try
         {
-            return applier.work(proof.applicable(badSteps.applicable(decided)), entryLimit);
+            return applier.work(rawProof.applicable(proof.applicable(badSteps.applicable(decided))), entryLimit);
         }
         catch (final StateMachineFault fault)
         {
@@ -349,6 +363,7 @@ public final class ApplierAgent implements Agent
             if (isReady && !mailbox.snapshots().isBlocked())
             {
                 proof.onClose();
+                rawProof.onClose();
             }
             mailbox.limit().onClose();
         }

@@ -54,6 +54,12 @@ final class AnswerHashes
             period = periodNow;
             hash = 0;
         }
+        hash = hashOf(hash, sequence, answer, offset, length);
+    }
+
+    static long hashOf(
+        final long hash, final long sequence, final DirectBuffer answer, final int offset, final int length)
+    {
         long next = mix(mix(hash, sequence), length);
         int at = 0;
         for (; at <= length - Long.BYTES; at += Long.BYTES)
@@ -64,7 +70,7 @@ final class AnswerHashes
         {
             next = mix(next, answer.getByte(offset + at));
         }
-        hash = next;
+        return next;
     }
 
     /** Passes the key and the value of each hash. */

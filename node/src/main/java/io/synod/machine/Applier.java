@@ -42,6 +42,7 @@ public final class Applier
     private final AnswerCache answers;
     private final MachineCalls calls;
     private final Sampler sampler;
+    private final RawResults rawResults;
     private final MachineVersions versions;
     private final ReplicatedTimers timers = new ReplicatedTimers();
     private final GuardedTimers guardedTimers;
@@ -100,6 +101,7 @@ public final class Applier
         this.answers = answers;
         this.calls = calls;
         sampler = new Sampler(machine, calls);
+        rawResults = new RawResults(machine);
         versions = new MachineVersions(machine);
         shortWork = new ShortWork(reader, machine, calls, sampler);
         guardedTimers = new GuardedTimers(timers, calls, isStartTimer);
@@ -397,6 +399,7 @@ public final class Applier
         }
         else if (!isSkipped(false, batch.sequence()))
         {
+            rawResults.add(current, buffer, offset, length);
             sendResult(batch.sequence(), buffer, offset, length);
         }
     }
@@ -461,6 +464,7 @@ public final class Applier
         calls.enter(MachineMethod.SNAPSHOT);
         final MachineState state = MachineState.take(machine, own, startTimers());
         calls.exit();
+        rawResults.onSnapshot(nextSlot - 1);
         return state;
     }
 
@@ -492,6 +496,7 @@ public final class Applier
         digests.onRestored(state.lastSequence());
         sampler.hashes.onRestored();
         sampler.answers.onRestored(state.timeNs());
+        rawResults.onRestored(state.appliedThrough());
         machineDigest = state.machineDigest();
         skippedDigest = state.skippedDigest();
         timeNs = state.timeNs();
@@ -578,6 +583,16 @@ public final class Applier
     MachineCalls calls()
     {
         return calls;
+    }
+
+    RawResults rawResults()
+    {
+        return rawResults;
+    }
+
+    long skippedDigest()
+    {
+        return skippedDigest;
     }
 
     long timeNs()

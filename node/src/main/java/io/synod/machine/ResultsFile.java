@@ -54,6 +54,11 @@ public final class ResultsFile
         file = directory.resolve("results");
     }
 
+    Path sibling(final String name)
+    {
+        return file.resolveSibling(name);
+    }
+
     /** Omits the lines that a power failure has damaged. */
     List<Line> read()
     {

@@ -220,6 +220,19 @@ final class MessagingWrapper implements ReplicatedStateMachine
     }
 
     @Override
+    public void leafParts(final ObjLongConsumer<ReplicatedStateMachine> parts)
+    {
+        machine.leafParts(parts);
+    }
+
+    @Override
+    public ReplicatedStateMachine leafOf(final Command command)
+    {
+        return Envelope.isEnvelope(command.buffer(), command.offset(), command.length()) ?
+            this : machine.leafOf(command);
+    }
+
+    @Override
     public void versionParts(final ObjLongConsumer<Versioned> parts)
     {
         machine.versionParts(

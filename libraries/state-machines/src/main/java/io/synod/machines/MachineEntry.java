@@ -85,6 +85,11 @@ final class MachineEntry implements NamedPart
             Versioned.wrap(code, timeNs -> onActivation(), () -> {}), name.key ^ key * HASH));
     }
 
+    void leafParts(final ObjLongConsumer<ReplicatedStateMachine> parts)
+    {
+        machine.leafParts((leaf, key) -> parts.accept(leaf, name.key ^ key * HASH));
+    }
+
     private void onActivation()
     {
         markUsed();

@@ -185,6 +185,21 @@ public final class MainMachine implements ReplicatedStateMachine
 
     @Internal
     @Override
+    public void leafParts(final ObjLongConsumer<ReplicatedStateMachine> parts)
+    {
+        main.leafParts(parts);
+        others.leafParts(parts);
+    }
+
+    @Internal
+    @Override
+    public ReplicatedStateMachine leafOf(final Command command)
+    {
+        return (others.isFor(command.buffer(), command.offset(), command.length()) ? others : main).leafOf(command);
+    }
+
+    @Internal
+    @Override
     public List<NamedPart> namedParts()
     {
         return others.namedParts();

@@ -281,6 +281,24 @@ public final class StateMachines implements ReplicatedStateMachine
 
     @Internal
     @Override
+    public void leafParts(final ObjLongConsumer<ReplicatedStateMachine> parts)
+    {
+        for (final MachineEntry machine : machines)
+        {
+            machine.leafParts(parts);
+        }
+    }
+
+    @Internal
+    @Override
+    public ReplicatedStateMachine leafOf(final Command command)
+    {
+        final MachineEntry entry = find(command.buffer(), command.offset(), command.length());
+        return entry == null ? this : entry.machine.leafOf(addressed.wrap(command));
+    }
+
+    @Internal
+    @Override
     public List<NamedPart> namedParts()
     {
         return Stream.<NamedPart>concat(Arrays.stream(machines), removed.values().stream()).toList();

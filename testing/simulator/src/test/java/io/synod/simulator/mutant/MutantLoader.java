@@ -37,7 +37,8 @@ public final class MutantLoader extends ClassLoader
     @Override
     protected Class<?> loadClass(final String name, final boolean resolve) throws ClassNotFoundException
     {
-        if (!name.startsWith("io.synod."))
+        // The package tally has a state machine that must not count as Synod's own, but links to Synod's classes.
+        if (!name.startsWith("io.synod.") && !name.startsWith("tally."))
         {
             return super.loadClass(name, resolve);
         }
