@@ -3,17 +3,20 @@ package io.synod.services;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.Method;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 import io.synod.ReplicatedStateMachine;
-import io.synod.services.contract.Annotations;
 import io.synod.services.runtime.Binding;
 import io.synod.services.runtime.Constructors;
 import io.synod.services.runtime.ReplicatedContext;
 import io.synod.services.state.StateTypes;
+import io.synod.services.types.Origin;
+import io.synod.services.types.Shapes;
 
-/** Gives the runtime access to the interfaces of this package. */
+/** Gives the packages below access to the annotations and interfaces of this one. */
 final class ApiBinding implements Binding
 {
     static final ApiBinding INSTANCE = new ApiBinding();
@@ -49,9 +52,34 @@ final class ApiBinding implements Binding
     }
 
     @Override
-    public Annotations annotations()
+    public boolean isCommand(final Method method)
     {
-        return AnnotationReader.INSTANCE;
+        return method.isAnnotationPresent(Command.class);
+    }
+
+    @Override
+    public boolean isQuery(final Method method)
+    {
+        return method.isAnnotationPresent(Query.class);
+    }
+
+    @Override
+    public boolean checksCaller(final Method method)
+    {
+        return method.isAnnotationPresent(ChecksCaller.class);
+    }
+
+    @Override
+    public List<Class<?>> eventsOf(final Class<?> type)
+    {
+        final Emits emits = type.getAnnotation(Emits.class);
+        return emits == null ? List.of() : List.of(emits.value());
+    }
+
+    @Override
+    public Shapes shapesOf(final Origin.Basis basis, final Class<?>... annotated)
+    {
+        return AdapterRules.shapesOf(basis, annotated);
     }
 
     @Override

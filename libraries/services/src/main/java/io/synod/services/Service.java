@@ -106,7 +106,7 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
      */
     public static <T> byte[] encode(final Class<T> service, final ServiceClient.Action<T> call)
     {
-        return AnnotationReader.stubOf(service).recordAction(call::run).requestOrThrow();
+        return ServiceClient.stubOf(service).recordAction(call::run).requestOrThrow();
     }
 
     /**

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.services;
 
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 
 import io.synod.Consistency;
 import io.synod.OrderedLog;
@@ -17,7 +19,9 @@ import io.synod.services.client.ServiceStub;
 import io.synod.services.client.Waits;
 import io.synod.services.contract.EncodedCall;
 import io.synod.services.contract.IdempotencyKey;
+import io.synod.services.contract.ServiceInterface;
 import io.synod.services.oldformats.JacksonCalls;
+import io.synod.services.types.ClassCache;
 
 /**
  * Calls a {@link Service}, listens to its events and holds presences.
@@ -34,6 +38,8 @@ import io.synod.services.oldformats.JacksonCalls;
 public final class ServiceClient<T>
 {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
+    private static final ClassCache<ServiceStub<?>> STUBS =
+        new ClassCache<>(type -> new ServiceStub<>(type, ServiceInterface.of(type, ApiBinding.INSTANCE)));
 
     /**
      * Names a method and its arguments, as {@code bank -> bank.balance("ann")} does. It runs at once, on a stand-in
@@ -100,10 +106,16 @@ public final class ServiceClient<T>
      */
     public static <T> ServiceClient<T> of(final Class<T> service, final OrderedLog log)
     {
-        final ServiceStub<T> stub = AnnotationReader.stubOf(service);
+        final ServiceStub<T> stub = stubOf(service);
         Objects.requireNonNull(log, "log must not be null");
         return new ServiceClient<>(stub, log, new JacksonCalls(log, stub.service), new EventPoller(log, stub.responses),
             Waits.newExecutor("synod-presence"), Consistency.LINEARIZABLE, DEFAULT_TIMEOUT, null);
+    }
+
+    @SuppressWarnings("unchecked")
+    static <T> ServiceStub<T> stubOf(final Class<T> service)
+    {
+        return (ServiceStub<T>)STUBS.get(Objects.requireNonNull(service, "service must not be null"));
     }
 
     /** Returns a client whose queries have another consistency than {@link Consistency#LINEARIZABLE}. */
@@ -206,14 +218,16 @@ public final class ServiceClient<T>
             throw new IllegalArgumentException(
                 stub.service.type.getSimpleName() + " emits no " + type.getSimpleName() + ": list it in @Emits");
         }
-        return new Listening(events.add(key, position, (json, at) ->
+        final Listening stream = new Listening(key, position, (json, at) ->
         {
             final E event = stub.responses.decodeEvent(json, type);
             if (event != null)
             {
                 handler.accept(new Event<>(event, at));
             }
-        }));
+        });
+        events.add(stream);
+        return stream;
     }
 
     /**
@@ -226,42 +240,24 @@ public final class ServiceClient<T>
      */
     public Presence holdPresence(final String name, final Duration expiresAfter)
     {
-        return new Held(HeldPresence.hold(log, renewals, name, expiresAfter, timeout));
+        final Held presence = new Held(log, renewals, name, expiresAfter);
+        presence.hold(timeout);
+        return presence;
     }
 
-    private record Listening(KeyedStream stream) implements EventStream
+    private static final class Listening extends KeyedStream implements EventStream
     {
-        @Override
-        public long position()
+        Listening(final String key, final long position, final ObjLongConsumer<ByteBuffer> handler)
         {
-            return stream.position();
-        }
-
-        @Override
-        public CompletableFuture<Void> completion()
-        {
-            return stream.completion();
-        }
-
-        @Override
-        public void close()
-        {
-            stream.close();
+            super(key, position, handler);
         }
     }
 
-    private record Held(HeldPresence presence) implements Presence
+    private static final class Held extends HeldPresence implements Presence
     {
-        @Override
-        public CompletableFuture<Void> completion()
+        Held(final OrderedLog log, final ScheduledExecutorService thread, final String name, final Duration expiry)
         {
-            return presence.completion();
-        }
-
-        @Override
-        public void close()
-        {
-            presence.close();
+            super(log, thread, name, expiry);
         }
     }
 }

@@ -11,6 +11,6 @@
  * <dd>{@link OwnPackages}, {@link ServiceRequests}</dd>
  * </dl>
  * May import: the packages below this one, Jackson, and {@code io.synod}. They reach the types of this package only
- * through {@code ApiBinding} and {@code AnnotationReader}.
+ * through {@code ApiBinding}.
  */
 package io.synod.services;

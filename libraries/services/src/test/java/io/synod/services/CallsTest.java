@@ -205,7 +205,7 @@ class CallsTest
     @Test
     void theShortcutForPlainRequestsAgreesWithJackson()
     {
-        final ServiceInterface plain = AnnotationReader.stubOf(Plain.class).service;
+        final ServiceInterface plain = ServiceClient.stubOf(Plain.class).service;
         final RequestReader reader = new RequestReader(plain, plain.schema, plain.mapping);
         final Random random = new Random(5);
         final List<String> numbers = List.of("0", "-0", "-7", "10", "2147483647", "-2147483649", "999999999999999999",

@@ -139,14 +139,14 @@ final class Host<S> implements ReplicatedStateMachine.Timers
     @SuppressWarnings("unchecked")
     <T, R> R call(final Class<T> type, final ServiceClient.Call<T, R> function) throws Exception
     {
-        final EncodedCall call = AnnotationReader.stubOf(type).record(function::call);
+        final EncodedCall call = ServiceClient.stubOf(type).record(function::call);
         final byte[] response = call.method().isCommand ? command(call.request()) : query(call.request(), false);
         return (R)responsesOf(type).completionOf(call, (value, sequence) -> value).apply(response, null).get();
     }
 
     static ResponseDecoder responsesOf(final Class<?> type)
     {
-        return AnnotationReader.stubOf(type).responses;
+        return ServiceClient.stubOf(type).responses;
     }
 
     OrderedLog log()

@@ -102,7 +102,7 @@ class ReleasedCallsTest
     @Test
     void aClientRecognizesTheRefusalOfJacksonsFormByAFieldOrByTheTextOfRelease110()
     {
-        final byte[] call = AnnotationReader.stubOf(Registry.class)
+        final byte[] call = ServiceClient.stubOf(Registry.class)
             .recordAction(registry -> registry.register(visible("ann"))).jacksonForm();
         final String refusal = new String(Host.active(Registry.create()).command(call), StandardCharsets.UTF_8);
         final String text = "a version with a new encoding was activated while the call was sent: retry it";

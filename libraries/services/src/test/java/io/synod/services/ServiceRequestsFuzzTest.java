@@ -36,7 +36,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  */
 class ServiceRequestsFuzzTest extends FuzzTarget
 {
-    private static final ServiceInterface SERVICE = AnnotationReader.stubOf(Depot.class).service;
+    private static final ServiceInterface SERVICE = ServiceClient.stubOf(Depot.class).service;
     private static final RequestReader READER = new RequestReader(SERVICE, SERVICE.schema,
         new ShapeMapping(SERVICE, Codecs.ofMember(SERVICE.shapes, Schema.parse(Depot.create().schema()))));
     private static final ObjectMapper JSON = Mappers.forClients(SERVICE.schema);

@@ -34,7 +34,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
  */
 class ServiceResponsesFuzzTest extends FuzzTarget
 {
-    private static final ServiceStub<Depot> STUB = AnnotationReader.stubOf(Depot.class);
+    private static final ServiceStub<Depot> STUB = ServiceClient.stubOf(Depot.class);
     private static final ResponseDecoder CODEC = STUB.responses;
     private static final ObjectMapper JSON = Mappers.forClients(STUB.service.schema);
     /** The input's tag selects one of these. The tag after them stands for a query for events. */

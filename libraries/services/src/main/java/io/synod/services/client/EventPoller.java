@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.services.client;
 
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,7 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.ObjLongConsumer;
 
 import io.synod.Consistency;
 import io.synod.OrderedLog;
@@ -92,11 +90,9 @@ public final class EventPoller
         return EventPage.decode(response);
     }
 
-    public KeyedStream add(final String key, final long position, final ObjLongConsumer<ByteBuffer> handler)
+    public void add(final KeyedStream stream)
     {
-        final KeyedStream stream = new KeyedStream(key, position, handler);
         thread.execute(() -> new Group(stream).poll());
-        return stream;
     }
 
     /**

@@ -23,9 +23,10 @@ import io.synod.services.events.EventQuery;
 import io.synod.support.Causes;
 
 /**
- * A client's presence. Its renewals wait for capacity like any command, on a thread that the client's presences share.
+ * Has the methods of {@code Presence}. Its renewals wait for capacity like any command, on a thread that the client's
+ * presences share.
  */
-public final class HeldPresence implements Dependent
+public class HeldPresence implements Dependent
 {
     private static final System.Logger LOG = System.getLogger(HeldPresence.class.getName());
     private static final ServiceStub<PresenceCommands> STUB =
@@ -38,34 +39,28 @@ public final class HeldPresence implements Dependent
     private final ScheduledExecutorService thread;
     private final String name;
     private final long token = TOKENS.nextLong();
+    private final Duration expiresAfter;
     private final long intervalMs;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final AtomicBoolean isClosing = new AtomicBoolean();
 
-    private HeldPresence(
-        final OrderedLog log, final ScheduledExecutorService thread, final String name, final long intervalMs)
+    protected HeldPresence(
+        final OrderedLog log, final ScheduledExecutorService thread, final String name, final Duration expiresAfter)
     {
         this.log = log;
         this.thread = thread;
         this.name = name;
-        this.intervalMs = intervalMs;
+        this.expiresAfter = expiresAfter;
+        intervalMs = TimeUnit.MILLISECONDS.convert(expiresAfter) / 3;
     }
 
-    public static HeldPresence hold(
-        final OrderedLog log,
-        final ScheduledExecutorService thread,
-        final String name,
-        final Duration expiresAfter,
-        final Duration timeout)
+    /** Blocks until the service knows, and starts the renewals. */
+    public void hold(final Duration timeout)
     {
-        final HeldPresence presence =
-            new HeldPresence(log, thread, name, TimeUnit.MILLISECONDS.convert(expiresAfter) / 3);
-        final EncodedCall hold = encodeHold(name, presence.token, expiresAfter);
-        Waits.unchecked(presence.send(hold), timeout, "holdPresence", true);
-        final Runnable unregister = log.closeFirst(presence);
-        final CompletableFuture<?> unused = presence.ended.whenComplete((done, failure) -> unregister.run());
-        presence.later(presence::renew, presence.intervalMs);
-        return presence;
+        Waits.unchecked(send(encodeHold(name, token, expiresAfter)), timeout, "holdPresence", true);
+        final Runnable unregister = log.closeFirst(this);
+        final CompletableFuture<?> unused = ended.whenComplete((done, failure) -> unregister.run());
+        later(this::renew, intervalMs);
     }
 
     public static EncodedCall encodeHold(final String name, final long token, final Duration expiresAfter)

@@ -11,8 +11,8 @@ import io.synod.failure.Reason;
 import io.synod.services.events.EventPage;
 import io.synod.services.events.EventQuery;
 
-/** What an {@code EventStream} does. An {@link EventPoller} passes events to it, on its thread. */
-public final class KeyedStream
+/** Has the methods of {@code EventStream}. An {@link EventPoller} passes events to it, on its thread. */
+public class KeyedStream
 {
     private static final System.Logger LOG = System.getLogger(KeyedStream.class.getName());
 

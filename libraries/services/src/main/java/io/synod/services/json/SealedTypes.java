@@ -71,7 +71,7 @@ public final class SealedTypes
         private final Map<Class<?>, String> names = new HashMap<>();
         private final Map<Class<?>, JavaType> subtypes = new HashMap<>();
 
-        public Writer(final JavaType declared, final Schema schema)
+        Writer(final JavaType declared, final Schema schema)
         {
             final Class<?> type = declared.getRawClass();
             classesOf(type).forEach((name, permitted) ->

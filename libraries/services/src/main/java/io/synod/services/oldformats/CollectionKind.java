@@ -32,7 +32,7 @@ import io.synod.services.types.JdkCollections;
  * How a collection or map in the state behaves. A snapshot records it, because a field of type {@code Map} may hold a
  * {@code TreeMap}, and a restored member must iterate, and fail, as the others do. Snapshots store the names.
  */
-public enum CollectionKind
+enum CollectionKind
 {
     ARRAY, LINKED, DEQUE, HEAP, ORDERED, HASHED, SORTED, REVERSED, ENUM,
     /** From {@code Arrays.asList}. */

@@ -29,13 +29,13 @@ import io.synod.services.json.SchemaFilter;
  * Encodes a collection or map of the state as an array: its {@link CollectionKind}, followed by its items or by
  * alternating keys and values. So any type can be a key.
  */
-public final class Format1Collections
+final class Format1Collections
 {
     private Format1Collections()
     {
     }
 
-    public static final class Writer extends JsonSerializer<Object> implements ContextualSerializer
+    static final class Writer extends JsonSerializer<Object> implements ContextualSerializer
     {
         private final JavaType type;
         private final ObjectMapper mapper;
@@ -50,7 +50,7 @@ public final class Format1Collections
         {
         }
 
-        public Writer(
+        Writer(
             final JavaType type,
             final ObjectMapper mapper,
             final Map<Member, Object> initialValues,
@@ -119,11 +119,11 @@ public final class Format1Collections
         }
     }
 
-    public static final class Reader extends JsonDeserializer<Object>
+    static final class Reader extends JsonDeserializer<Object>
     {
         private final JavaType type;
 
-        public Reader(final JavaType type)
+        Reader(final JavaType type)
         {
             this.type = type;
         }

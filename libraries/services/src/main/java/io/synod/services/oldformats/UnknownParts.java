@@ -16,10 +16,10 @@ import io.synod.services.json.Schema;
  * schema, so old and new code reject the same requests. Other values of the wrong shape are skipped, because decoding
  * them fails anyway.
  */
-public final class UnknownParts
+final class UnknownParts
 {
     /** Jackson would accept another value if the class happens to have a method such as {@code valueOf}. */
-    public static final class NotAnObject extends IOException
+    static final class NotAnObject extends IOException
     {
         private static final long serialVersionUID = 1;
 
@@ -34,7 +34,7 @@ public final class UnknownParts
     /** By type, the description of each of its parts. */
     private final Map<String, Map<String, String>> parts = new HashMap<>();
 
-    public UnknownParts(final Schema schema)
+    UnknownParts(final Schema schema)
     {
         kinds = new HashMap<>(schema.elements());
         kinds.forEach((element, description) ->
@@ -49,7 +49,7 @@ public final class UnknownParts
     }
 
     /** Reads the value that starts at the current token. Returns its first unknown part; null if it has none. */
-    public String find(final JsonParser in, final String type) throws IOException
+    String find(final JsonParser in, final String type) throws IOException
     {
         if (type.endsWith("?"))
         {

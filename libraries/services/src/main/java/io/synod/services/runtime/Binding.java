@@ -13,10 +13,8 @@ import io.synod.services.state.StateTypes;
  * Calls an application through the interfaces of the API package, which this package must not import. An {@code
  * instance} is one of the class that implements a service.
  */
-public interface Binding
+public interface Binding extends Annotations
 {
-    Annotations annotations();
-
     /** {@code ServiceContext}, which {@link #newContext} implements. */
     Class<?> contextType();
 

@@ -72,7 +72,7 @@ final class ServiceClass
         final Origin.Basis basis)
     {
         final TypeScan scan = new TypeScan();
-        service = new ServiceInterface(type, binding.annotations(), scan, basis);
+        service = new ServiceInterface(type, binding, scan, basis);
         final TypeFactory types = TypeFactory.defaultInstance();
         final JavaType[] payloads =
             types.findTypeParameters(types.constructType(implementation), binding.callbacksType());
@@ -84,7 +84,7 @@ final class ServiceClass
         final boolean isManual = binding.manualType().isAssignableFrom(implementation);
         scan.add(Schema.STATE, isManual ? "ManualState" : "fields");
         final Object instance = isManual ? null : instances.get();
-        final Shapes shapes = binding.annotations().shapesOf(basis, type, implementation);
+        final Shapes shapes = binding.shapesOf(basis, type, implementation);
         state = isManual ? null : scan.scanState(instance, binding.contextType(), shapes);
         stored = StateTypes.of(instance, binding.contextType(), timerType, scan, shapes, UnshapedClasses::of);
         timerJson = timerType == null ? null : Codecs.ofClient(shapes).of(timerType, "ServiceCallbacks");

@@ -2,7 +2,6 @@
 package io.synod.services;
 
 import java.lang.annotation.Annotation;
-import java.lang.reflect.Method;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -14,63 +13,24 @@ import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 
-import io.synod.services.client.ServiceStub;
-import io.synod.services.contract.Annotations;
-import io.synod.services.contract.ServiceInterface;
-import io.synod.services.types.ClassCache;
 import io.synod.services.types.Instances;
 import io.synod.services.types.Origin;
 import io.synod.services.types.Rule;
 import io.synod.services.types.Shape;
 import io.synod.services.types.Shapes;
 
-/** Reads the annotations of this package for the runtime, and turns the {@link Adapters} of a service into rules. */
-final class AnnotationReader implements Annotations
+/** Turns the {@link Adapters} of a service into rules. */
+final class AdapterRules
 {
-    static final AnnotationReader INSTANCE = new AnnotationReader();
-
-    private static final ClassCache<ServiceStub<?>> STUBS =
-        new ClassCache<>(type -> new ServiceStub<>(type, ServiceInterface.of(type, INSTANCE)));
     private static final TypeFactory TYPES = TypeFactory.defaultInstance();
     private static final Shapes WITHOUT_ADAPTERS = Shapes.withoutAdapters();
 
-    private AnnotationReader()
+    private AdapterRules()
     {
     }
 
-    @SuppressWarnings("unchecked")
-    static <T> ServiceStub<T> stubOf(final Class<T> service)
-    {
-        return (ServiceStub<T>)STUBS.get(Objects.requireNonNull(service, "service must not be null"));
-    }
-
-    @Override
-    public boolean isCommand(final Method method)
-    {
-        return method.isAnnotationPresent(Command.class);
-    }
-
-    @Override
-    public boolean isQuery(final Method method)
-    {
-        return method.isAnnotationPresent(Query.class);
-    }
-
-    @Override
-    public boolean checksCaller(final Method method)
-    {
-        return method.isAnnotationPresent(ChecksCaller.class);
-    }
-
-    @Override
-    public List<Class<?>> eventsOf(final Class<?> type)
-    {
-        final Emits emits = type.getAnnotation(Emits.class);
-        return emits == null ? List.of() : List.of(emits.value());
-    }
-
-    @Override
-    public Shapes shapesOf(final Origin.Basis basis, final Class<?>... annotated)
+    /** Returns the shapes with the adapters and the packages that these types and their supertypes list. */
+    static Shapes shapesOf(final Origin.Basis basis, final Class<?>... annotated)
     {
         final Map<Class<?>, Rule> rules = new HashMap<>();
         final Stream<Class<?>> adapters =
