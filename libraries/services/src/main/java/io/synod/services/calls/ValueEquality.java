@@ -29,9 +29,8 @@ import io.synod.services.types.Shapes;
  * Compares a value with what its receiver would get, wherever code other than Synod's rebuilds it. It looks at every
  * field, and at what a collection shows.
  * <p>
- * The comparison that verifies snapshots cannot replace this one. It also requires the same classes of collections and
- * the same shared objects, which a call does not keep. And these verdicts are replicated: they decide whether a command
- * runs, and on the bytes of its response.
+ * These verdicts are replicated: they decide whether a command runs, and on the bytes of its response. So the walk that
+ * verifies snapshots cannot replace this one; {@code docs/internals/services.md} lists the differences.
  */
 final class ValueEquality
 {
