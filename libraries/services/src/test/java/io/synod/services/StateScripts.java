@@ -9,7 +9,7 @@ import io.synod.simulator.mutant.TestScript;
 public final class StateScripts
 {
     private static final List<Class<?>> TESTS = List.of(
-        ObjectGraphsTest.class, ConstantsTest.class, ManualProofTest.class, LargeStateTest.class, TimersTest.class,
+        ObjectGraphsTest.class, ConstantsTest.class, ManualVerifierTest.class, LargeStateTest.class, TimersTest.class,
         ValueClassesTest.class, SharedCustomObjectsTest.class);
 
     private StateScripts()

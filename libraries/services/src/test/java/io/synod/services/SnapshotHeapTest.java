@@ -25,7 +25,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** The heap that a snapshot and its proof need. The heap has 2 GiB with {@code -Dsynod.long=true}. */
 @Tag("long-rest")
 @Tag("slow")
-class ProofHeapTest
+class SnapshotHeapTest
 {
     private static final int HEAP_MIB = Boolean.getBoolean("synod.long") ? 2048 : 96;
 

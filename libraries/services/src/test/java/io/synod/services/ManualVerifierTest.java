@@ -31,7 +31,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The snapshots of a {@link ManualState} are verified, unless a second instance could do harm. */
-class ManualProofTest
+class ManualVerifierTest
 {
     enum Bug
     {
