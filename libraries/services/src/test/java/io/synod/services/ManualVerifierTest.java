@@ -170,7 +170,7 @@ class ManualVerifierTest
     }
 
     @Test
-    void aProofLeavesTheLiveInstanceAloneWhileCommandsContinue() throws IOException
+    void verificationLeavesTheLiveInstanceAloneWhileCommandsContinue() throws IOException
     {
         final Counter only = new Counter();
         final Host<Counter> host = host(() -> only, Bug.NONE);
@@ -231,10 +231,10 @@ class ManualVerifierTest
     void aStateThatFitsTheHeapOnlyOnceIsWrittenAndReported() throws IOException
     {
         final ReplicatedContext context = ApiBinding.INSTANCE.newContext(name -> {});
-        final ManualVerifier proof = new ManualVerifier(new Counter(), context, () -> Long.BYTES);
+        final ManualVerifier verifier = new ManualVerifier(new Counter(), context, () -> Long.BYTES);
         final ByteArrayOutputStream out = new ByteArrayOutputStream();
-        proof.snapshot(new Counter(), context).writeTo(out);
+        verifier.snapshot(new Counter(), context).writeTo(out);
         assertEquals(Long.BYTES, out.size());
-        assertContains(proof.note(), "the heap has no space");
+        assertContains(verifier.note(), "the heap has no space");
     }
 }

@@ -103,7 +103,7 @@ class RandomStatesTest
         return text.toString();
     }
 
-    /** Shows classes, values, order and sharing. It has no code in common with the proof. */
+    /** Shows classes, values, order and sharing. It has no code in common with the verification. */
     private static void describe(
         final Object value, final IdentityHashMap<Object, Integer> met, final StringBuilder text)
         throws IllegalAccessException

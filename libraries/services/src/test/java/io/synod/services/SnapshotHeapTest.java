@@ -22,7 +22,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The heap that a snapshot and its proof need. The heap has 2 GiB with {@code -Dsynod.long=true}. */
+/** The heap that a snapshot and its verification need. The heap has 2 GiB with {@code -Dsynod.long=true}. */
 @Tag("long-rest")
 @Tag("slow")
 class SnapshotHeapTest

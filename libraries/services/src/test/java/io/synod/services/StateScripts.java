@@ -5,7 +5,7 @@ import java.util.List;
 
 import io.synod.simulator.mutant.TestScript;
 
-/** Runs unit tests against the mutants of proofs and large states. */
+/** Runs unit tests against the mutants of verification and large states. */
 public final class StateScripts
 {
     private static final List<Class<?>> TESTS = List.of(

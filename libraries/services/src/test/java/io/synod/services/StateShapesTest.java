@@ -126,7 +126,7 @@ class StateShapesTest
     }
 
     @Test
-    void anAdapterThatLosesSomethingFailsTheProof()
+    void anAdapterThatLosesSomethingFailsVerification()
     {
         final Host<UsualStates.Adapted> host = Host.active(Service.of(Shown.class, UsualStates.Adapted::new));
         host.service.state().ranges.add(Range.open(1, 3));
@@ -247,7 +247,7 @@ class StateShapesTest
     }
 
     @Test
-    void aReleasedVersionFailsItsProofOnceItWouldLoseData() throws IOException
+    void aReleasedVersionFailsVerificationOnceItWouldLoseData() throws IOException
     {
         final List<String> fields = List.of(".orders", ".total", ".prices", ".wallet");
         for (int index = 0; index < fields.size(); index++)
