@@ -34,7 +34,7 @@ public final class FromPosition extends DelegatingSubscription
     private volatile CompletableFuture<Long> end;
     private boolean needsAnchor;
     private boolean isEndChecked;
-    private PositionException failure;
+    private SynodException failure;
     private int anchorsRead;
 
     /** Opens the subscription, and does not block. */
@@ -46,6 +46,15 @@ public final class FromPosition extends DelegatingSubscription
         if (position.logId() != LogPosition.UNKNOWN_LOG && position.logId() != log.logId())
         {
             failure = PositionException.ofOtherLog(position);
+        }
+        else if (position.nextSequence() > 1 && position.filterId() != LogPosition.NO_FILTER &&
+            position.filterId() != LogPosition.filterIdOf(log))
+        {
+            // Not a PositionException, whose handler would resume at the beginning, and so repeat commands.
+            failure = new SynodException(Reason.INVALID_POSITION, "the stored position, sequence " +
+                position.nextSequence() + ", was reached with another filter, so it may have passed commands that " +
+                "this reader wants. Read them from an earlier start. To continue without them, resume once from " +
+                "position.withoutFilter()");
         }
         isEndChecked = position.nextSequence() == 1;
         needsAnchor = !isEndChecked && position.timeNs() != LogPosition.UNKNOWN_TIME;

@@ -418,7 +418,7 @@ final class ListenerThread implements Listener, ListenerLoop.Task
     @Override
     public LogPosition position()
     {
-        return mark.position(log.logId());
+        return mark.position(log);
     }
 
     @Override

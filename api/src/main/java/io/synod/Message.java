@@ -101,7 +101,7 @@ public record Message<T>(long sequence, long timeNs, long sessionId, T value)
      */
     public LogPosition position(final OrderedLog log)
     {
-        return LogPosition.after(log.logId(), sequence, timeNs);
+        return LogPosition.after(log, sequence, timeNs);
     }
 
     @Override

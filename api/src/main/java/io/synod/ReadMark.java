@@ -53,7 +53,7 @@ public final class ReadMark
         }
     }
 
-    LogPosition position(final int logId)
+    LogPosition position(final OrderedLog log)
     {
         long next;
         long time;
@@ -65,6 +65,6 @@ public final class ReadMark
         while (next == CHANGING || next != nextSequence.getAcquire());
         final LogPosition stored = start;
         return stored != null && next <= stored.nextSequence() ?
-            stored : new LogPosition(logId, Math.max(1, next), time);
+            stored : new LogPosition(log.logId(), Math.max(1, next), time, LogPosition.filterIdOf(log));
     }
 }

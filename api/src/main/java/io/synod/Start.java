@@ -91,7 +91,8 @@ public final class Start
     /**
      * Returns a start at a position that the application has stored, such as one from {@link Message#position}. The
      * reader fails with {@link PositionException} and delivers nothing if the position is from another log, if a
-     * restore has lost the command before it, or if it is beyond the end of the log.
+     * restore has lost the command before it, or if it is beyond the end of the log. If the position was reached with
+     * another {@linkplain OrderedLog#filter filter}, it fails with {@code INVALID_POSITION}.
      * <p>
      * Named subscriptions, consumer groups and sinks store their own positions. They reject this start with {@link
      * IllegalArgumentException}.

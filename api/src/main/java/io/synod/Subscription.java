@@ -183,7 +183,7 @@ public interface Subscription extends AutoCloseable
     {
         final ReadMark mark = new ReadMark();
         advance(mark);
-        return mark.position(log.logId());
+        return mark.position(log);
     }
 
     /**

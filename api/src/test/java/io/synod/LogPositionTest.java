@@ -182,6 +182,9 @@ final class LogPositionTest
             assertEquals(position, LogPosition.parse(position.toString()));
             assertTrue(position.toString().length() <= 50);
         }
+        final LogPosition filtered = new LogPosition(Integer.MAX_VALUE, 999_999_999_999L, Long.MAX_VALUE, 1 << 30);
+        assertEquals(filtered, LogPosition.parse(filtered.toString()));
+        assertEquals(50, new LogPosition(Integer.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, 1).toString().length());
         for (final String text : List.of("", "0", "-1", "1@", "1@2", "1@2/", "1@-2/3", " 1", "9999999999999999999"))
         {
             assertThrows(IllegalArgumentException.class, () -> LogPosition.parse(text), text);

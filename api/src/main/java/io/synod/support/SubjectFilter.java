@@ -113,6 +113,12 @@ public final class SubjectFilter
         return ByteBuffer.wrap(hash).getLong() | Long.MIN_VALUE;
     }
 
+    /** Returns a positive part of {@link #id}. Positions store it, so its definition must not change either. */
+    public int shortId()
+    {
+        return Math.max(1, (int)id() & Integer.MAX_VALUE);
+    }
+
     public long fromSequence()
     {
         return fromSequence;

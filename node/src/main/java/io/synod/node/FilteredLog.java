@@ -12,18 +12,27 @@ import io.synod.client.futures.LogFutures;
 import io.synod.client.logs.LogAccess;
 import io.synod.client.logs.Starts;
 import io.synod.failure.Reason;
+import io.synod.support.FilteredView;
 import io.synod.support.SubjectFilter;
 
 /** Implements {@link OrderedLog#filter}. All other ways to read are built on the subscriptions here. */
-final class FilteredLog extends FutureLog
+final class FilteredLog extends FutureLog implements FilteredView
 {
     private final FutureLog log;
     private final SubjectFilter filter;
+    private final int filterId;
 
     FilteredLog(final FutureLog log, final SubjectFilter filter)
     {
         this.log = log;
         this.filter = filter;
+        filterId = filter.shortId();
+    }
+
+    @Override
+    public int filterId()
+    {
+        return filterId;
     }
 
     String[] patterns()

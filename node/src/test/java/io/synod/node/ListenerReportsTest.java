@@ -71,11 +71,42 @@ class ListenerReportsTest
                     for (final Listener listener : List.of(plain, named, resumed, unfiltered))
                     {
                         assertTrue(listener.awaitCaughtUp(Bus.LONG));
-                        assertEquals(end, listener.position());
+                        assertEquals(end, listener.position().withoutFilter());
                     }
-                    TestCluster.await("the end", () -> polled.poll(10) >= 0 && polled.position(refunds).equals(end));
+                    TestCluster.await("the end",
+                        () -> polled.poll(10) >= 0 && polled.position(refunds).equals(plain.position()));
                 }
             }
+        }
+    }
+
+    @Test
+    void aPositionKeepsItsFilter() throws Exception
+    {
+        try (Bus bus = new Bus(directory))
+        {
+            final long refund = bus.node.publish(Append.to("refund.1", "5", Codec.utf8())).get();
+            final LogPosition stored =
+                LogPosition.parse(positionAfter(bus.client.filter("refund.*", "a"), refund).toString());
+            assertResumes(bus.client.filter("a", "refund.*").allowGaps(gap -> {}), stored);
+            for (final OrderedLog other : List.of(bus.client.filter("refund.*", "a", "b"), bus.client))
+            {
+                try (Subscription refused = other.subscribe(Start.position(stored), Bus.IGNORE))
+                {
+                    final SynodException failure = assertThrows(SynodException.class, () -> refused.poll(1));
+                    assertTrue(failure.getMessage().contains("another filter"), failure::getMessage);
+                    assertFalse(failure instanceof PositionException);
+                }
+                assertResumes(other, stored.withoutFilter());
+            }
+        }
+    }
+
+    private static void assertResumes(final OrderedLog log, final LogPosition position) throws Exception
+    {
+        try (Listener listener = log.listen(Start.position(position), Bus.IGNORE))
+        {
+            assertTrue(listener.awaitCaughtUp(Bus.LONG));
         }
     }
 

@@ -4,7 +4,6 @@ package io.synod.xa;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -66,24 +65,6 @@ final class Offsets
                 Condition.isUnchanged(key, position.get().revision())).then(Op.delete(key)))
                 .thenCompose(ignored -> position(consumer));
         }));
-    }
-
-    /** A position passes the commands that its filter has dropped, so a consumer keeps the first filter it states. */
-    CompletableFuture<LogPosition> position(final String consumer, final List<String> patterns)
-    {
-        final String key = keys.filter(consumer);
-        final String filter = String.join("\n", new TreeSet<>(patterns));
-        return store.commit(Txn.when(Condition.isMissing(key)).then(Op.put(key, text(filter))))
-            .thenCompose(ignored -> store.get(key)).thenCompose(stored ->
-            {
-                if (stored.isPresent() && !stored.get().text().equals(filter))
-                {
-                    throw new SynodException(Reason.INVALID_POSITION, "the consumer '" + consumer + "' has reached " +
-                        "its position with another filter, so it may have passed commands that it wants now. Choose " +
-                        "a new name to read them. To continue without them, delete the store's key '" + key + "'");
-                }
-                return position(consumer);
-            });
     }
 
     private static LogPosition bare(final String consumer, final KeyValue offset)

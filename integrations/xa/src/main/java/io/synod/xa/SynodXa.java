@@ -35,7 +35,6 @@ import io.synod.LogPosition;
 import io.synod.OrderedLog;
 import io.synod.branches.BranchKeys;
 import io.synod.branches.BranchTable;
-import io.synod.node.FutureLog;
 import io.synod.store.HeldLease;
 import io.synod.store.Store;
 
@@ -211,8 +210,9 @@ public final class SynodXa implements AutoCloseable
 
     /**
      * Reads a consumer's position, linearizably. Pass it to {@link io.synod.Start#position(LogPosition)} or
-     * {@code Assignment.seek}, which check that it belongs to the log. After a restore of the store, the future fails
-     * with {@code CLUSTER_REPLACED} until {@link #mayRepeat} has told the application that records may be repeated.
+     * {@code Assignment.seek}, which check that it belongs to the log and its filter. After a restore of the store, the
+     * future fails with {@code CLUSTER_REPLACED} until {@link #mayRepeat} has told the application that records may be
+     * repeated.
      *
      * @param consumer as given to {@link StoreBranch#advance(String, LogPosition, LogPosition)}.
      * @return the position that the last committed transaction has set, or sequence 1 if there was none. An offset that
@@ -221,21 +221,6 @@ public final class SynodXa implements AutoCloseable
     public CompletableFuture<LogPosition> position(final String consumer)
     {
         return offsets.position(Objects.requireNonNull(consumer, "consumer must not be null"));
-    }
-
-    /**
-     * As {@link #position(String)}, for a consumer of a log that may be filtered. The consumer keeps the first filter
-     * that it states. With any other, the future fails with {@code INVALID_POSITION}, because the position may have
-     * passed commands that the consumer wants now.
-     *
-     * @param consumer as given to {@link StoreBranch#advance(String, LogPosition, LogPosition)}.
-     * @param log      the log, or the filtered view, to which the consumer subscribes.
-     * @return the position that the last committed transaction has set, or sequence 1 if there was none.
-     */
-    public CompletableFuture<LogPosition> position(final String consumer, final OrderedLog log)
-    {
-        return offsets.position(Objects.requireNonNull(consumer, "consumer must not be null"),
-            FutureLog.filterOf(Objects.requireNonNull(log, "log must not be null")));
     }
 
     /**

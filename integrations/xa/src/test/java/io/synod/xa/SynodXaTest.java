@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -51,10 +50,12 @@ import org.postgresql.jdbc.PgConnection;
 import io.synod.Codec;
 import io.synod.LogOptions;
 import io.synod.LogPosition;
+import io.synod.Message;
 import io.synod.OrderedLog;
 import io.synod.PositionException;
 import io.synod.Start;
 import io.synod.Subscription;
+import io.synod.SynodException;
 import io.synod.branches.BranchKeys;
 import io.synod.branches.BranchTable;
 import io.synod.node.SynodClient;
@@ -135,17 +136,15 @@ class SynodXaTest
     @Test
     void aConsumerKeepsItsFilter() throws Exception
     {
-        assertEquals(1, xa.position("billing", client.filter("a", "b")).get().nextSequence());
-        assertEquals(1, xa.position("billing", client.filter("b", "a")).get().nextSequence());
+        final LogPosition reached = new Message<>(1, 10, 0, "first").position(client.filter("a"));
+        advance("billing", xa.position("billing").get(), reached);
 
-        for (final OrderedLog other : List.of(client.filter("a"), client))
+        try (Subscription wider =
+            client.filter("a", "b").subscribe(Start.position(xa.position("billing").get()), Codec.utf8().handler(
+                message -> {})))
         {
-            assertTrue(assertThrows(ExecutionException.class, xa.position("billing", other)::get).getMessage()
-                .contains("another filter"));
+            assertTrue(assertThrows(SynodException.class, () -> wider.poll(1)).getMessage().contains("another filter"));
         }
-        store.delete(new BranchKeys(xa.application()).filter("billing")).get();
-        assertEquals(1, xa.position("billing", client).get().nextSequence());
-        assertThrows(ExecutionException.class, xa.position("billing", client.filter("none"))::get);
     }
 
     @Test

@@ -66,12 +66,6 @@ public record BranchKeys(String application)
         return ROOT + application + "/positions/" + consumer;
     }
 
-    /** The key that identifies the filter with which a consumer has reached its {@link #position}. */
-    public String filter(final String consumer)
-    {
-        return ROOT + application + "/filters/" + consumer;
-    }
-
     /** The key that permanently records a branch's commit after the branch's record has been purged. */
     public String committed(final String id)
     {
