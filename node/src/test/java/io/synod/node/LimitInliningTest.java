@@ -23,7 +23,7 @@ class LimitInliningTest
 
     @ParameterizedTest
     @ValueSource(strings = {"io.synod.role.Proposer", "io.synod.journal.MappedJournal",
-        "io.synod.transport.PeerAdapter", "io.synod.client.ClientCore"})
+        "io.synod.transport.MessageReader", "io.synod.client.ClientCore"})
     void largerMethodsAreTooLongToBeInlined(final String name)
     {
         final StringWriter listing = new StringWriter();
