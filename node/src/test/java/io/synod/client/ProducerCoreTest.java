@@ -18,6 +18,7 @@ import io.synod.protocol.CommandList;
 import io.synod.protocol.Proposal;
 import io.synod.session.ProducerState;
 import io.synod.session.RecentSequences;
+import io.synod.transport.client.ClientVersions;
 import io.synod.transport.client.MemberState;
 import io.synod.transport.client.SessionEnd;
 
@@ -38,8 +39,13 @@ final class ProducerCoreTest implements AckHandler
     ProducerCoreTest()
     {
         core.produceAs(producer);
-        core.onMemberState(0, new MemberState().leader(Ballot.pack(1, 0), true).limits(1, 256, 8).log(1, 0, false));
+        core.onMemberState(0, leader());
         work();
+    }
+
+    private static MemberState leader()
+    {
+        return new MemberState().leader(Ballot.pack(1, 0), true).limits(1, 256, 8).log(1, 0, false);
     }
 
     @Override
@@ -97,13 +103,25 @@ final class ProducerCoreTest implements AckHandler
     @Test
     void aGroupForWhichTheLeaderClosesTheSessionIsNotResentForever()
     {
+        assertGroupIsTooLongAfter(SessionEnd.TOO_LONG);
+    }
+
+    @Test
+    void aLeaderOfThePreviousReleaseClosesTheSessionWithoutThatReason()
+    {
+        core.onMemberState(0, leader().version(ClientVersions.OLDEST));
+        assertGroupIsTooLongAfter(SessionEnd.CLOSED);
+    }
+
+    private void assertGroupIsTooLongAfter(final int reason)
+    {
         open();
         LongStream.of(1, 3, 5).forEach(this::producePair);
         close(SessionEnd.UNKNOWN);
         open();
         assertEquals(List.of(), outcomes);
 
-        close(SessionEnd.CLOSED);
+        close(reason);
         open(10, 11);
 
         assertEquals(List.of(10L, 11L, Appender.TOO_LONG, Appender.TOO_LONG, ProducerCore.OUT_OF_ORDER,

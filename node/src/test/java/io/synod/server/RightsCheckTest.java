@@ -265,6 +265,7 @@ final class RightsCheckTest
             type == int.class ? 0 :
             type == String.class ? "billing" :
             type == BackupKind.class ? BackupKind.COPY :
+            type == NameReader.class ? NameReader.NONE :
             type == AppendRequest.class ? AppendRequest.of(1, 1, new byte[8]) :
             type == SubjectFilter.class ? SubjectFilter.of("*") :
             type == SkipRequest.class ? new SkipRequest(0, new MachineStep(false, 1, 1, 1), true) :
