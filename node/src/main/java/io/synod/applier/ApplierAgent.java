@@ -19,8 +19,8 @@ import io.synod.machine.Applier;
 import io.synod.machine.DigestHistory;
 import io.synod.machine.MachineCalls;
 import io.synod.machine.MachineQuery;
-import io.synod.machine.RawReplayProof;
-import io.synod.machine.ReplayProof;
+import io.synod.machine.RawReplayVerifier;
+import io.synod.machine.ReplayVerifier;
 import io.synod.machine.ResultsFile;
 import io.synod.machine.ServiceStates;
 import io.synod.machine.SkipList;
@@ -57,8 +57,8 @@ public final class ApplierAgent implements Agent
     private final ControlledMessageHandler onMessage = this::onMessage;
     private final MachineQueries queries;
     private final BadSteps badSteps;
-    private final ReplayProof proof;
-    private final RawReplayProof rawProof;
+    private final ReplayVerifier proof;
+    private final RawReplayVerifier rawProof;
     /** Held by the thread that uses the machine. */
     private final ReentrantLock turn = new ReentrantLock();
     /** Whether the machine may be used. False before startup, during a turn, and after a turn that threw. */
@@ -106,8 +106,8 @@ public final class ApplierAgent implements Agent
         queries = new MachineQueries(mailbox, applier, new MachineQuery(machine, applier, history), clock);
         snapshots =
             new MachineSnapshots(applier, store, mailbox.snapshots(), mailbox.snapshots().trial(), mailbox::report);
-        proof = new ReplayProof(applier, history, results, mailbox::report);
-        rawProof = new RawReplayProof(applier, history, results, mailbox::report);
+        proof = new ReplayVerifier(applier, history, results, mailbox::report);
+        rawProof = new RawReplayVerifier(applier, history, results, mailbox::report);
         mailbox.shortWork(this::applyShort);
     }
 

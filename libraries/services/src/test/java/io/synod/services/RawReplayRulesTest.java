@@ -18,7 +18,7 @@ import io.synod.machine.AnswerCache;
 import io.synod.machine.Applier;
 import io.synod.machine.DigestHistory;
 import io.synod.machine.MachineState;
-import io.synod.machine.RawReplayProof;
+import io.synod.machine.RawReplayVerifier;
 import io.synod.machine.ResultsFile;
 import io.synod.machine.SkipList;
 import io.synod.protocol.BatchDescriptor;
@@ -31,7 +31,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
-/** The rules of {@link RawReplayProof}, without a member. Each slot of the log has one command. */
+/** The rules of {@link RawReplayVerifier}, without a member. Each slot of the log has one command. */
 class RawReplayRulesTest
 {
     @TempDir
@@ -56,8 +56,8 @@ class RawReplayRulesTest
         final Applier applier = new Applier(this::read, code,
             (session, request, sequence, buffer, offset, length) -> {}, digests, SkipList.read(directory),
             new AnswerCache(1));
-        final RawReplayProof proof =
-            new RawReplayProof(applier, digests, new ResultsFile(directory), error -> fail(error));
+        final RawReplayVerifier proof =
+            new RawReplayVerifier(applier, digests, new ResultsFile(directory), error -> fail(error));
         if (snapshot == null)
         {
             applier.stopAfter(snapshotSlot);

@@ -17,23 +17,23 @@ import io.synod.machine.AnswerCache;
 import io.synod.machine.Applier;
 import io.synod.machine.DigestHistory;
 import io.synod.machine.MachineVersions;
-import io.synod.machine.ReplayProof;
+import io.synod.machine.ReplayVerifier;
 import io.synod.machine.ResultsFile;
 import io.synod.machine.SkipList;
 import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.Entry;
 import io.synod.protocol.EntryKind;
-import io.synod.services.ReplayProofTest.Bank;
-import io.synod.services.ReplayProofTest.Cheap;
-import io.synod.services.ReplayProofTest.Dear;
-import io.synod.services.ReplayProofTest.Refactored;
+import io.synod.services.ReplayVerifierTest.Bank;
+import io.synod.services.ReplayVerifierTest.Cheap;
+import io.synod.services.ReplayVerifierTest.Dear;
+import io.synod.services.ReplayVerifierTest.Refactored;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
-/** The rules of {@link ReplayProof}, without a member. The log has an activation, followed by withdrawals. */
+/** The rules of {@link ReplayVerifier}, without a member. The log has an activation, followed by withdrawals. */
 class ReplayRulesTest
 {
     private static final long NOTED_SLOT = 2;
@@ -64,7 +64,7 @@ class ReplayRulesTest
         final Applier applier = new Applier(this::read, service,
             (session, request, sequence, buffer, offset, length) -> {}, digests, SkipList.read(directory),
             new AnswerCache(1));
-        final ReplayProof proof = new ReplayProof(applier, digests, new ResultsFile(directory), error -> fail(error));
+        final ReplayVerifier proof = new ReplayVerifier(applier, digests, new ResultsFile(directory), error -> fail(error));
         do
         {
             proof.check(members, lastSlot);

@@ -57,7 +57,7 @@ final class WrappedLimitTest
 
     private static ReplicatedStateMachine service()
     {
-        return Service.of(ReplayProofTest.Bank.class, ReplayProofTest.Cheap::new);
+        return Service.of(ReplayVerifierTest.Bank.class, ReplayVerifierTest.Cheap::new);
     }
 
     private NodeBuilder member(final ReplicatedStateMachine machine)

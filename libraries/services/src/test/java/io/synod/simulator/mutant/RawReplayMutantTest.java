@@ -16,7 +16,7 @@ import io.synod.services.RawReplayScripts;
 final class RawReplayMutantTest
 {
     private static final String RULE = "machine-health.md";
-    private static final String PROOF = "machine/RawReplayProof.java";
+    private static final String PROOF = "machine/RawReplayVerifier.java";
     private static final List<Mutant> MUTANTS = List.of(
         Mutant.of("A replay may give other responses", RULE, PROOF, "row.responses() != now.responses()", "false"),
         Mutant.of("A replay may give another digest", RULE, PROOF, "row.digest() != now.digest()", "false"),

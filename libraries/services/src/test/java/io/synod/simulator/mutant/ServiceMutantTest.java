@@ -7,7 +7,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-import io.synod.services.ProofScripts;
+import io.synod.services.LossyEncoderScripts;
 import io.synod.services.ReplayScripts;
 import io.synod.services.ServiceScripts;
 import io.synod.services.StateScripts;
@@ -121,7 +121,7 @@ final class ServiceMutantTest
                 "kind != Container.LINKED_HASH_MAP && fits && claim(place) ?"));
 
     private static final String VERSIONS = "machine-versions.md";
-    private static final String REPLAY = "machine/ReplayProof.java";
+    private static final String REPLAY = "machine/ReplayVerifier.java";
     private static final List<Mutant> OF_REPLAYS = List.of(
         Mutant.of("A replay may give another state", VERSIONS, REPLAY, " || now.state() != noted.state()", ""),
         Mutant.of("Changed code replays what was not noted", VERSIONS, REPLAY,
@@ -135,6 +135,6 @@ final class ServiceMutantTest
             MutantGroup.of(StateScripts.class, OF_STATES, 7),
             MutantGroup.of(ReplayScripts.class, OF_REPLAYS, 1),
             // A class loader scans each service's class only once.
-            MutantGroup.of(ProofScripts.class, OF_ENCODERS, 4).isolated());
+            MutantGroup.of(LossyEncoderScripts.class, OF_ENCODERS, 4).isolated());
     }
 }

@@ -15,7 +15,7 @@ import io.synod.transport.client.MachineMethod;
  * Stops a member whose raw state machines replay the log with other responses or digests than before its restart; see
  * {@code docs/internals/machine-health.md}. Only the thread that uses the state machine may call it.
  */
-public final class RawReplayProof
+public final class RawReplayVerifier
 {
     /** The shortest time between two writes of the file. */
     private static final long WRITE_INTERVAL_NS = 500_000_000L;
@@ -33,7 +33,7 @@ public final class RawReplayProof
     private long writtenNs;
 
     /** Keeps its file in the directory of {@code beside}. */
-    public RawReplayProof(
+    public RawReplayVerifier(
         final Applier applier, final DigestHistory digests, final ResultsFile beside, final Consumer<Throwable> reports)
     {
         this.applier = applier;

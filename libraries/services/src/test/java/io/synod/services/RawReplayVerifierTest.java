@@ -24,7 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A member refuses a raw state machine whose replay changes an acknowledged result. */
 @Tag("slow")
-class RawReplayProofTest
+class RawReplayVerifierTest
 {
     private final String members = "0=127.0.0.1:" + LoopbackPorts.find(1)[0];
 

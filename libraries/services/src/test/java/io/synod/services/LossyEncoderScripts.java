@@ -8,12 +8,12 @@ import java.util.function.Function;
 import io.synod.simulator.mutant.TestScript;
 
 /** Takes snapshots with an encoder that drops something. It checks nothing itself, so only the proof can object. */
-public final class ProofScripts
+public final class LossyEncoderScripts
 {
     private static final List<Function<ServiceContext, Shown>> STATES = List.of(KotlinState::new,
         context -> new UsualStates.Libraries(), context -> new Notebooks.Storable(), UsualStates.Helped::new);
 
-    private ProofScripts()
+    private LossyEncoderScripts()
     {
     }
 

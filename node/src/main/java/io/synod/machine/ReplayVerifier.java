@@ -16,7 +16,7 @@ import io.synod.transport.client.MachineMethod;
  * Keeps changed code of a service from changing results that a member has acknowledged; see
  * {@code docs/internals/machine-versions.md}. Only the thread that uses the state machine may call it.
  */
-public final class ReplayProof
+public final class ReplayVerifier
 {
     /** A log counts as idle after this time without entries. */
     private static final long IDLE_NS = 200_000_000L;
@@ -74,7 +74,7 @@ public final class ReplayProof
     private long writtenNs;
     private boolean isStateWritten;
 
-    public ReplayProof(
+    public ReplayVerifier(
         final Applier applier, final DigestHistory digests, final ResultsFile file, final Consumer<Throwable> reports)
     {
         this.applier = applier;

@@ -26,7 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Members that restart with changed code. */
 @Tag("slow")
-class ReplayProofTest
+class ReplayVerifierTest
 {
     interface Bank
     {
