@@ -57,8 +57,8 @@ public final class ApplierAgent implements Agent
     private final ControlledMessageHandler onMessage = this::onMessage;
     private final MachineQueries queries;
     private final BadSteps badSteps;
-    private final ReplayVerifier proof;
-    private final RawReplayVerifier rawProof;
+    private final ReplayVerifier replay;
+    private final RawReplayVerifier rawReplay;
     /** Held by the thread that uses the machine. */
     private final ReentrantLock turn = new ReentrantLock();
     /** Whether the machine may be used. False before startup, during a turn, and after a turn that threw. */
@@ -106,8 +106,8 @@ public final class ApplierAgent implements Agent
         queries = new MachineQueries(mailbox, applier, new MachineQuery(machine, applier, history), clock);
         snapshots =
             new MachineSnapshots(applier, store, mailbox.snapshots(), mailbox.snapshots().trial(), mailbox::report);
-        proof = new ReplayVerifier(applier, history, results, mailbox::report);
-        rawProof = new RawReplayVerifier(applier, history, results, mailbox::report);
+        replay = new ReplayVerifier(applier, history, results, mailbox::report);
+        rawReplay = new RawReplayVerifier(applier, history, results, mailbox::report);
         mailbox.shortWork(this::applyShort);
     }
 
@@ -219,8 +219,8 @@ public final class ApplierAgent implements Agent
         // Publish the progress and wake the replica thread first, because a query may take a long time.
         mailbox.snapshots().onApplied(applier.appliedThrough());
         outbox.wakeReplica();
-        final boolean isProved = !proof.isPending() && !rawProof.isPending();
-        final int asked = isProved && mayApply && mailbox.health().mayAnswer() ? queries.work() : 0;
+        final boolean isVerified = !replay.isPending() && !rawReplay.isPending();
+        final int asked = isVerified && mayApply && mailbox.health().mayAnswer() ? queries.work() : 0;
         if (asked > 0)
         {
             comparison.onQueries();
@@ -239,25 +239,25 @@ public final class ApplierAgent implements Agent
 
     private void proveReplay()
     {
-        if (proof.hasServices() && !mailbox.snapshots().isBlocked())
+        if (replay.hasServices() && !mailbox.snapshots().isBlocked())
         {
             final int members = MemberSet.size(mailbox.health().members);
             if (mailbox.health().isOutvoted)
             {
-                proof.onOutvoted();
+                replay.onOutvoted();
             }
-            proof.check(members, mailbox.health().storedThrough);
-            proof.work(clock.nanoTime(), members);
+            replay.check(members, mailbox.health().storedThrough);
+            replay.work(clock.nanoTime(), members);
         }
-        if (rawProof.hasMachines() && !mailbox.snapshots().isBlocked())
+        if (rawReplay.hasMachines() && !mailbox.snapshots().isBlocked())
         {
             if (mailbox.health().isOutvoted)
             {
-                rawProof.onOutvoted();
+                rawReplay.onOutvoted();
             }
-            rawProof.check(
+            rawReplay.check(
                 MemberSet.size(mailbox.health().members) == 0 ? Long.MAX_VALUE : mailbox.health().storedThrough);
-            rawProof.work(clock.nanoTime());
+            rawReplay.work(clock.nanoTime());
         }
     }
 
@@ -276,7 +276,7 @@ public final class ApplierAgent implements Agent
     {
         try
         {
-            return applier.work(rawProof.applicable(proof.applicable(badSteps.applicable(decided))), entryLimit);
+            return applier.work(rawReplay.applicable(replay.applicable(badSteps.applicable(decided))), entryLimit);
         }
         catch (final StateMachineFault fault)
         {
@@ -362,8 +362,8 @@ public final class ApplierAgent implements Agent
             progress.writeIfDue();
             if (isReady && !mailbox.snapshots().isBlocked())
             {
-                proof.onClose();
-                rawProof.onClose();
+                replay.onClose();
+                rawReplay.onClose();
             }
             mailbox.limit().onClose();
         }

@@ -129,7 +129,7 @@ public final class MachineState implements Closeable
         {
             throw failed("took", failure);
         }
-        requireProof();
+        requireVerifiable();
         final TrialRestore.Copy copy = expected == null ? null : trial.copying(out);
         final MachineOutput buffered = new MachineOutput(copy == null ? out : copy);
         applierState.write(new DataOutputStream(buffered));
@@ -153,10 +153,10 @@ public final class MachineState implements Closeable
             trial.run(machine, copy, expected);
         }
         // A service may have found only now that it cannot verify this snapshot itself.
-        requireProof();
+        requireVerifiable();
     }
 
-    private void requireProof() throws IOException
+    private void requireVerifiable() throws IOException
     {
         if (trial != null && expected == null)
         {

@@ -56,7 +56,7 @@ public final class RawReplayVerifier
         return noted != null;
     }
 
-    /** The last slot that may be applied before the next {@link #check}. A pending proof postpones any snapshot. */
+    /** The last slot that may be applied before the next {@link #check}. A pending check postpones any snapshot. */
     public long applicable(final long decidedThrough)
     {
         if (noted == null)

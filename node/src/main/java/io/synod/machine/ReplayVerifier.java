@@ -32,8 +32,8 @@ public final class ReplayVerifier
         private boolean isCompared;
         /** The active version with which this code is known to fit; negative if there is none yet. */
         private int acceptedVersion = -1;
-        /** The number of steps whose replay has been proved. */
-        private long provedSteps;
+        /** The number of steps whose replay has been verified. */
+        private long verifiedSteps;
 
         private Part(final VersionedPart versions, final ServiceHistory history, final ResultsFile.Line noted)
         {
@@ -99,13 +99,13 @@ public final class ReplayVerifier
         return parts.length > 0;
     }
 
-    /** Whether changed code has yet to be proved. The state must then reach no client. */
+    /** Whether changed code has yet to be verified. The state must then reach no client. */
     public boolean isPending()
     {
         return isPending;
     }
 
-    /** The last slot that may be applied before the next {@link #check}. A pending proof postpones any snapshot. */
+    /** The last slot that may be applied before the next {@link #check}. A pending check postpones any snapshot. */
     public long applicable(final long decidedThrough)
     {
         if (isPending)
@@ -162,7 +162,7 @@ public final class ReplayVerifier
             isPending = true;
             return;
         }
-        if (isChanged && members == 1 && part.history.steps() != part.provedSteps)
+        if (isChanged && members == 1 && part.history.steps() != part.verifiedSteps)
         {
             refuse(part, "has other code than before, and this member cannot prove that it repeats the latest " +
                 "results and state. After a crash, start the previous build once, and stop it cleanly");
@@ -187,7 +187,7 @@ public final class ReplayVerifier
                 "code or a library has changed, or it is not deterministic. Keep the old behavior while " +
                 "context.version() is " + Math.max(1, noted.active()) + ", and give the new one a higher version");
         }
-        part.provedSteps = noted.state() != 0 || !needsState ? part.history.steps() : 0;
+        part.verifiedSteps = noted.state() != 0 || !needsState ? part.history.steps() : 0;
     }
 
     private void refuse(final Part part, final String cause)

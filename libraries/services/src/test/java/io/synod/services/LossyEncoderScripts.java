@@ -7,7 +7,7 @@ import java.util.function.Function;
 
 import io.synod.simulator.mutant.TestScript;
 
-/** Takes snapshots with an encoder that drops something. It checks nothing itself, so only the proof can object. */
+/** Takes snapshots with an encoder that drops something. It checks nothing itself, so only verification can object. */
 public final class LossyEncoderScripts
 {
     private static final List<Function<ServiceContext, Shown>> STATES = List.of(KotlinState::new,
@@ -29,8 +29,8 @@ public final class LossyEncoderScripts
         }
         catch (final IOException | IllegalArgumentException ex)
         {
-            final boolean isFromProof = ex.getMessage().contains(": it comes back with ");
-            return isFromProof ? new TestScript.Result(ex.getMessage(), "proof") : new TestScript.Result(null, null);
+            final boolean isCaught = ex.getMessage().contains(": it comes back with ");
+            return isCaught ? new TestScript.Result(ex.getMessage(), "verifier") : new TestScript.Result(null, null);
         }
     }
 }

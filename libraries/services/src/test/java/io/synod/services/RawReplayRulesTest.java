@@ -56,7 +56,7 @@ class RawReplayRulesTest
         final Applier applier = new Applier(this::read, code,
             (session, request, sequence, buffer, offset, length) -> {}, digests, SkipList.read(directory),
             new AnswerCache(1));
-        final RawReplayVerifier proof =
+        final RawReplayVerifier verifier =
             new RawReplayVerifier(applier, digests, new ResultsFile(directory), error -> fail(error));
         if (snapshot == null)
         {
@@ -68,15 +68,15 @@ class RawReplayRulesTest
         }
         do
         {
-            proof.check(lastSlot);
+            verifier.check(lastSlot);
             if (applier.isStopped())
             {
                 takeSnapshot(applier);
             }
         }
-        while (applier.work(proof.applicable(lastSlot), Integer.MAX_VALUE) > 0);
-        assertFalse(proof.isPending());
-        proof.onClose();
+        while (applier.work(verifier.applicable(lastSlot), Integer.MAX_VALUE) > 0);
+        assertFalse(verifier.isPending());
+        verifier.onClose();
         return code.total();
     }
 

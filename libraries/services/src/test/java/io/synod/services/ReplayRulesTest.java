@@ -64,13 +64,14 @@ class ReplayRulesTest
         final Applier applier = new Applier(this::read, service,
             (session, request, sequence, buffer, offset, length) -> {}, digests, SkipList.read(directory),
             new AnswerCache(1));
-        final ReplayVerifier proof = new ReplayVerifier(applier, digests, new ResultsFile(directory), error -> fail(error));
+        final ReplayVerifier verifier =
+            new ReplayVerifier(applier, digests, new ResultsFile(directory), error -> fail(error));
         do
         {
-            proof.check(members, lastSlot);
+            verifier.check(members, lastSlot);
         }
-        while (applier.work(proof.applicable(lastSlot), Integer.MAX_VALUE) > 0);
-        proof.onClose();
+        while (applier.work(verifier.applicable(lastSlot), Integer.MAX_VALUE) > 0);
+        verifier.onClose();
         return service.state().balance;
     }
 

@@ -16,11 +16,11 @@ import io.synod.services.RawReplayScripts;
 final class RawReplayMutantTest
 {
     private static final String RULE = "machine-health.md";
-    private static final String PROOF = "machine/RawReplayVerifier.java";
+    private static final String VERIFIER = "machine/RawReplayVerifier.java";
     private static final List<Mutant> MUTANTS = List.of(
-        Mutant.of("A replay may give other responses", RULE, PROOF, "row.responses() != now.responses()", "false"),
-        Mutant.of("A replay may give another digest", RULE, PROOF, "row.digest() != now.digest()", "false"),
-        Mutant.of("A replay passes the noted slot", RULE, PROOF,
+        Mutant.of("A replay may give other responses", RULE, VERIFIER, "row.responses() != now.responses()", "false"),
+        Mutant.of("A replay may give another digest", RULE, VERIFIER, "row.digest() != now.digest()", "false"),
+        Mutant.of("A replay passes the noted slot", RULE, VERIFIER,
             "Math.min(decidedThrough, noted.slot())", "decidedThrough"),
         Mutant.of("A replay from a snapshot is not compared", RULE, "machine/RawResults.java",
             "        }\n        addBase(slot);", "        }"));

@@ -12,7 +12,7 @@ import io.synod.services.ReplayScripts;
 import io.synod.services.ServiceScripts;
 import io.synod.services.StateScripts;
 
-/** Breaks the rules of callers, idempotency keys, bursts of events, proofs of snapshots, replays and large states. */
+/** Breaks the rules of callers, idempotency keys, bursts of events, verification, replays and large states. */
 @Tag("mutants-rest")
 @Tag("once")
 @Tag("slow")
@@ -55,11 +55,11 @@ final class ServiceMutantTest
             "reserve.onProgress(out)).check(state, copy);", "reserve.onProgress(out));"),
         Mutant.of("A snapshot of format 1 is not compared", STATE, "services/oldformats/Format1State.java",
             "reserve::check).check(state, copy);", "reserve::check);"),
-        Mutant.of("A proof ignores values", STATE, COMPARISON,
+        Mutant.of("Verification ignores values", STATE, COMPARISON,
             "require(Objects.equals(live, restored),", "require(true,"),
-        Mutant.of("A proof ignores what is shared", STATE, COMPARISON,
+        Mutant.of("Verification ignores what is shared", STATE, COMPARISON,
             "number == restoredNumbers.meet(restored)", "true"),
-        Mutant.of("A proof ignores changed keys", STATE, COMPARISON, "if (isHashed && ", "if (false && "),
+        Mutant.of("Verification ignores changed keys", STATE, COMPARISON, "if (isHashed && ", "if (false && "),
         Mutant.of("A snapshot copies a shared custom object", STATE, "services/state/GraphCodec.java",
             "GraphWriter.forSnapshot(", "GraphWriter.forHash("),
         Mutant.of("A migration copies a shared custom object", STATE, "services/state/GraphWriter.java",
@@ -125,7 +125,7 @@ final class ServiceMutantTest
     private static final List<Mutant> OF_REPLAYS = List.of(
         Mutant.of("A replay may give another state", VERSIONS, REPLAY, " || now.state() != noted.state()", ""),
         Mutant.of("Changed code replays what was not noted", VERSIONS, REPLAY,
-            "part.history.steps() != part.provedSteps", "false"),
+            "part.history.steps() != part.verifiedSteps", "false"),
         Mutant.of("A member with peers runs changed code", VERSIONS, REPLAY, "isSilent && members > 1", "false"));
 
     @TestFactory

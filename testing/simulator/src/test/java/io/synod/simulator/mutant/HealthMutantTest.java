@@ -35,7 +35,7 @@ final class HealthMutantTest
         Mutant.of("A snapshot is kept if the spare instance shares the real state", RULE, TRIAL,
             "            requireNeedless(machine);\n", ""),
         Mutant.of("A snapshot that its service could not verify is kept", RULE, "machine/MachineState.java",
-            "snapshot itself.\n        requireProof();", "snapshot itself."));
+            "snapshot itself.\n        requireVerifiable();", "snapshot itself."));
     private static final List<Mutant> OF_ANSWERS = List.of(
         Mutant.of("The answers of a state machine without a digest are not compared", "H3", "machine/Sampler.java",
             "        answers.forEach(onPart);\n", ""),
