@@ -68,9 +68,14 @@ public final class MemberCommand extends CommandGroup
         name = "remove",
         description = "Removes a member from the cluster. Its process exits, and its data directory cannot be used " +
             "again.")
-    int remove(@Mixin final MemberTarget target) throws InterruptedException
+    int remove(
+        @Mixin final MemberTarget target,
+        @Option(
+            names = "--allow-loss",
+            description = "Removes the member although it alone retains the oldest commands of the main log.")
+        final boolean allowsLoss) throws InterruptedException
     {
-        return target.change(MemberChange.REMOVE, "is removed");
+        return allowsLoss ? target.remove() : target.removeUnlessSoleCopy();
     }
 
     @Command(

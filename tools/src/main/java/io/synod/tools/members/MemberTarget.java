@@ -14,6 +14,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
+import io.synod.diagnosis.RetainedCommands;
 import io.synod.node.ClusterAdmin;
 import io.synod.node.MemberChangeResult;
 import io.synod.protocol.MembershipDescriptor;
@@ -38,6 +39,8 @@ import io.synod.transport.client.MemberStatus;
 public final class MemberTarget
 {
     private static final Duration STATUS_TIMEOUT = Duration.ofMillis(700);
+    /** A member that does not report its log within this time counts as down. */
+    private static final Duration LOG_TIMEOUT = Duration.ofSeconds(2);
 
     /** A membership change, and the words that report its success. */
     private record Step(MemberOrder order, String done)
@@ -71,6 +74,24 @@ public final class MemberTarget
         return change(
             new Step(new MemberOrder(MemberChange.ADMIT, memberId), "is copying the log"),
             new Step(new MemberOrder(MemberChange.PROMOTE, memberId), "has caught up, and votes"));
+    }
+
+    int remove() throws InterruptedException
+    {
+        return change(MemberChange.REMOVE, "is removed");
+    }
+
+    /** Named logs need no such check: their replicas move first, and each new replica copies this member's commands. */
+    int removeUnlessSoleCopy() throws InterruptedException
+    {
+        final Optional<RetainedCommands.SoleCopy> lost;
+        try (ClusterAdmin admin = cluster.toConfig().connectAdmin())
+        {
+            lost = RetainedCommands.soleCopy(admin.status(LOG_TIMEOUT)).filter(copy -> copy.memberId() == memberId);
+        }
+        return lost.isEmpty() ? remove() : fail(Exit.FINDING, "member " + memberId + " is not removed: " +
+            lost.get().describe() + ". Add a member first, which copies them. If the retention is about to delete " +
+            "them, or to give them up, add --allow-loss");
     }
 
     int setPriority(final int priority) throws InterruptedException

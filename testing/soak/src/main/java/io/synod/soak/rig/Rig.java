@@ -303,7 +303,8 @@ public final class Rig
     public void remove(final Member member) throws Exception
     {
         member.process().expectExit();
-        synodWhenAccepted("member remove " + member.id());
+        // Members truncate at different times, so this one may be the last to delete its oldest commands.
+        synodWhenAccepted("member remove " + member.id() + " --allow-loss");
         cluster.discard(member);
     }
 
