@@ -9,11 +9,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
+import io.synod.OrderedLog;
 import io.synod.failure.Reason;
 import io.synod.support.Causes;
 
 /**
- * Gives the guarantees of {@link io.synod.OrderedLog#append} to commands that a layer above the log encodes or queues:
+ * Gives the guarantees of {@link OrderedLog#append} to commands that a layer above the log encodes or queues:
  * {@code close} waits for them and reports them, and no later command of a thread passes a failure that it has not
  * seen. Thread-safe.
  */
@@ -65,6 +66,12 @@ public interface CommandTracker
     {
         /** See {@link CommandTracker#translate}. Call this at most once. */
         <U> CompletableFuture<U> translate(Function<T, U> value, UnaryOperator<Throwable> failure);
+    }
+
+    /** Appends a command, and converts its outcome as {@link CommandTracker#translate} does. */
+    interface Converter<T>
+    {
+        CompletableFuture<T> append(OrderedLog log, byte[] command) throws InterruptedException;
     }
 
     /** See {@link #NONE}. */

@@ -16,7 +16,7 @@
  * <li>the health of listeners: {@code Subscription.stall}
  * <li>readers of filtered logs: {@code Subscription.returnOnSkip}, {@code FutureLog.filteredLike},
  *     {@code FutureLog.filterOf}, {@code ForwardingLog.unwrap}
- * <li>layers that queue commands: {@code FutureLog.trackerOf}
+ * <li>layers that queue commands: {@code FutureLog.trackerOf}, {@code FutureLog.converter}
  * <li>closing before the log: {@code io.synod.Dependent}, {@code OrderedLog.closeFirst},
  *     {@code ForwardingLog.closeFirst}, {@code FutureLog.closeFirst}
  * <li>the options of a member or client: {@code io.synod.node.Options}, {@code io.synod.node.ClientConfig},

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 import io.synod.Append;
 import io.synod.Appender;
@@ -90,6 +92,23 @@ public abstract class FutureLog implements OrderedLog
     public static CommandTracker trackerOf(final OrderedLog log)
     {
         return log instanceof FutureLog real ? real.futures().tracker() : CommandTracker.NONE;
+    }
+
+    /**
+     * Returns a converter that needs no second future for a command. Both functions must be quick, and must not throw,
+     * because the polling thread calls them.
+     *
+     * @hidden
+     */
+    @SuppressWarnings({"InvalidBlockTag", "exports"})
+    @Internal
+    public static <T> CommandTracker.Converter<T> converter(
+        final Function<Long, T> value, final UnaryOperator<Throwable> failure)
+    {
+        final Outcome<T> outcome = Outcome.appended(value::apply, failure);
+        return (log, command) -> log instanceof FutureLog real ?
+            real.commands().add(Request.command(command, outcome)) :
+            CommandTracker.translate(log.append(command), value, failure);
     }
 
     LogFutures futures()

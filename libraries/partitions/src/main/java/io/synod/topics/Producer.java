@@ -38,12 +38,17 @@ import io.synod.topics.format.RecordFormat;
  */
 public final class Producer<T>
 {
+    /** Converts the outcomes of one partition's appends: afterwards, or as a command is appended. */
+    private record Ids(Function<Long, RecordId> ofSequence, CommandTracker.Converter<RecordId> converter)
+    {
+    }
+
     private final Topic topic;
     private final UnaryOperator<Throwable> explain = this::explain;
     private final Codec<T> codec;
     /** Null unless this producer compresses. */
     private final CompressedSends compressed;
-    private volatile List<Function<Long, RecordId>> ids = List.of();
+    private volatile List<Ids> ids = List.of();
     private final AtomicInteger nextUnkeyed = new AtomicInteger(ThreadLocalRandom.current().nextInt());
 
     Producer(final Topic topic, final Codec<T> codec)
@@ -140,12 +145,20 @@ public final class Producer<T>
         }
         try
         {
-            return append(record.partition(), List.of(record.command()));
+            return compressed == null ?
+                append(record.partition(), record.command()) : append(record.partition(), List.of(record.command()));
         }
         catch (final SynodException ex)
         {
             throw topic.explained(ex);
         }
+    }
+
+    private CompletableFuture<RecordId> append(final int partition, final byte[] command) throws InterruptedException
+    {
+        final OrderedLog log = topic.partitionLog(partition);
+        return FutureLog.trackerOf(log).mayHaveGap() ?
+            append(partition, List.of(command)) : idsOf(partition).converter().append(log, command);
     }
 
     private CompletableFuture<RecordId> append(final int partition, final List<byte[]> commands)
@@ -161,19 +174,20 @@ public final class Producer<T>
         {
             first = commands.size() == 1 ? log.append(commands.get(0)) : log.appendAll(commands);
         }
-        return CommandTracker.translate(first, idsOf(partition), explain);
+        return CommandTracker.translate(first, idsOf(partition).ofSequence(), explain);
     }
 
     /** The functions are kept, so that no record allocates one. A race only creates some again. */
-    private Function<Long, RecordId> idsOf(final int partition)
+    private Ids idsOf(final int partition)
     {
-        final List<Function<Long, RecordId>> known = ids;
+        final List<Ids> known = ids;
         if (partition < known.size())
         {
             return known.get(partition);
         }
-        final List<Function<Long, RecordId>> more = IntStream.range(0, Math.max(partition + 1, 2 * known.size()))
-            .<Function<Long, RecordId>>mapToObj(each -> sequence -> new RecordId(each, sequence)).toList();
+        final List<Ids> more = IntStream.range(0, Math.max(partition + 1, 2 * known.size()))
+            .<Function<Long, RecordId>>mapToObj(each -> sequence -> new RecordId(each, sequence))
+            .map(idOf -> new Ids(idOf, FutureLog.converter(idOf, explain))).toList();
         ids = more;
         return more.get(partition);
     }

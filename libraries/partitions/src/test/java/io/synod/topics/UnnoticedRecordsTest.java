@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.topics;
 
+import java.lang.management.ManagementFactory;
+import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import com.sun.management.ThreadMXBean;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -85,6 +89,34 @@ final class UnnoticedRecordsTest
     private static String bad(final boolean isTooLong)
     {
         return isTooLong ? "x".repeat(2 << 20) : UNENCODABLE;
+    }
+
+    /** The fewest bytes that this thread has allocated for one call, among many. */
+    private static long bytesOf(final Callable<CompletableFuture<?>> call) throws Exception
+    {
+        final ThreadMXBean threads = (ThreadMXBean)ManagementFactory.getThreadMXBean();
+        long fewest = Long.MAX_VALUE;
+        CompletableFuture<?> last = call.call();
+        for (int i = 0; i < 100; i++)
+        {
+            final long before = threads.getCurrentThreadAllocatedBytes();
+            last = call.call();
+            fewest = Math.min(fewest, threads.getCurrentThreadAllocatedBytes() - before);
+        }
+        last.get(1, TimeUnit.MINUTES);
+        return fewest;
+    }
+
+    @Test
+    void trackingARecordTakesNoSecondFuture() throws Exception
+    {
+        final Producer<String> producer = topic.producer(CODEC);
+        final long appended =
+            bytesOf(() -> topic.partitionLog(0).append(producer.encode("key", "value", Map.of()).command()));
+        final long sent = bytesOf(() -> producer.send("key", "value"));
+
+        // A send also allocates a lambda, and the JIT compiler may remove other small objects from either call.
+        assertTrue(sent - appended < 100, sent + " bytes to send, and " + appended + " to encode and append");
     }
 
     @ParameterizedTest

@@ -200,7 +200,6 @@ public sealed class Request<T>
     }
 
     /** Returns the request id, or a code of {@link io.synod.Appender}. {@code buffer} wraps the {@link #bytes}. */
-    @SuppressWarnings("ReferenceEquality") // Outcome.SEQUENCE is a singleton.
     long send(final RemoteClient client, final DirectBuffer buffer)
     {
         if (consistency != null)
@@ -215,8 +214,7 @@ public sealed class Request<T>
         {
             return client.offerAll(number, buffer, count);
         }
-        return outcome == Outcome.SEQUENCE ?
-            client.offer(buffer, 0, bytes.length) : client.submit(buffer, 0, bytes.length);
+        return outcome.isAppend() ? client.offer(buffer, 0, bytes.length) : client.submit(buffer, 0, bytes.length);
     }
 
     void onAck(final long sequence)
@@ -235,7 +233,8 @@ public sealed class Request<T>
         final CompletionStage<T> rest = outcome.isContinued() ? runContinuation(answer, failure) : null;
         if (rest == null)
         {
-            future.settle(outcome.ofAnswer() == null ? null : outcome.ofAnswer().apply(answer), failure);
+            future.settle(
+                outcome.ofAnswer() == null ? null : outcome.ofAnswer().apply(answer), outcome.converted(failure));
         }
         return rest;
     }

@@ -119,7 +119,7 @@ public final class RequestQueue implements AckHandler, AnswerHandler
     private <T> CompletableFuture<T> refuse(final Request<T> request, final RuntimeException reason)
     {
         ledger.onRefused(request, reason);
-        request.future.refuse(reason);
+        request.future.refuse(request.outcome.converted(reason));
         return request.future;
     }
 
