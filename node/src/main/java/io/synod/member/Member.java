@@ -26,6 +26,7 @@ import io.synod.member.membership.MemberControl;
 import io.synod.member.membership.MembersFile;
 import io.synod.member.metrics.MemberMetrics;
 import io.synod.member.metrics.Metric;
+import io.synod.member.peers.FeatureLevel;
 import io.synod.member.peers.NodeRecords;
 import io.synod.member.peers.RecordedJournal;
 import io.synod.member.storage.JournalEntries;
@@ -293,6 +294,11 @@ public final class Member implements AutoCloseable
     MemberPorts ports()
     {
         return ports;
+    }
+
+    public FeatureLevel featureLevel()
+    {
+        return wiring.level();
     }
 
     public MemberWiring wiring()

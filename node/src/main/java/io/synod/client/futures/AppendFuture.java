@@ -80,7 +80,7 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
 
         boolean claim()
         {
-            return CLAIMS.compareAndSet(this, 0, 1);
+            return claims == 0 && CLAIMS.compareAndSet(this, 0, 1);
         }
 
         void complete(final T result, final Throwable reason)

@@ -105,7 +105,7 @@ public final class SimSnapshots extends SimPart
         try (JournalReader reader = log.journal();
             BackupSender sender = parts.host.member().snapshots().newBackupSender(
             new JournalEntries(reader, log.firstSequence()), parts.host.machine() != null,
-            parts.host.member().wiring().level()::isCurrent))
+            parts.host.member().featureLevel()::isCurrent))
         {
             sender.start(1, (backupId, position, refusal, buffer, offset, partLength) ->
             {
