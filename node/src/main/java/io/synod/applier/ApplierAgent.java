@@ -107,7 +107,7 @@ public final class ApplierAgent implements Agent
         snapshots =
             new MachineSnapshots(applier, store, mailbox.snapshots(), mailbox.snapshots().trial(), mailbox::report);
         replay = new ReplayVerifier(applier, history, results, mailbox::report);
-        rawReplay = new RawReplayVerifier(applier, history, results, mailbox::report);
+        rawReplay = new RawReplayVerifier(applier, history, results, mailbox.health()::isClosing, mailbox::report);
         mailbox.shortWork(this::applyShort);
     }
 

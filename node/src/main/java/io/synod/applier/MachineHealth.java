@@ -54,6 +54,18 @@ public final class MachineHealth
 
     private final MachineCalls calls = new MachineCalls();
     private volatile BadSteps badSteps = new BadSteps(SkipList.empty(), calls, () -> 0);
+    private volatile boolean isClosing;
+
+    /** Call this before the application is told that the replica closes, because it may then release its state. */
+    public void onClosing()
+    {
+        isClosing = true;
+    }
+
+    boolean isClosing()
+    {
+        return isClosing;
+    }
 
     /** Whether the state may reach clients. */
     public boolean mayAnswer()

@@ -377,6 +377,10 @@ public final class NamedReplica
     @SuppressWarnings("FutureReturnValueIgnored") // The last step reports its errors, and completes closed().
     void close()
     {
+        if (health != null)
+        {
+            health.onClosing();
+        }
         if (ended.complete(null))
         {
             opened.handle((done, ex) -> CompletableFuture.allOf(applier.stop(), feeder.stop(), syncer.stop()))

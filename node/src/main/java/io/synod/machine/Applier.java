@@ -390,6 +390,7 @@ public final class Applier
         if (length <= ReplicatedStateMachine.Reply.MAX_LENGTH && machine.lacksDigest(current))
         {
             sampler.answers.add(timeNs, batch.sequence(), buffer, offset, length);
+            rawResults.add(current, buffer, offset, length);
         }
         if (length > ReplicatedStateMachine.Reply.MAX_LENGTH)
         {
@@ -399,7 +400,6 @@ public final class Applier
         }
         else if (!isSkipped(false, batch.sequence()))
         {
-            rawResults.add(current, buffer, offset, length);
             sendResult(batch.sequence(), buffer, offset, length);
         }
     }

@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 import io.synod.StateMachineFault;
@@ -24,6 +25,7 @@ public final class RawReplayVerifier
     private final DigestHistory digests;
     private final RawResults results;
     private final ResponsesFile file;
+    private final BooleanSupplier isReleased;
     private final Consumer<Throwable> reports;
     /** What the previous process has noted; null if nothing is left to compare. */
     private ResponsesFile.Note noted;
@@ -32,12 +34,21 @@ public final class RawReplayVerifier
     private long writtenSlot = -1;
     private long writtenNs;
 
-    /** Keeps its file in the directory of {@code beside}. */
+    /**
+     * Keeps its file in the directory of {@code beside}.
+     *
+     * @param isReleased whether the application may have closed the state, on any thread.
+     */
     public RawReplayVerifier(
-        final Applier applier, final DigestHistory digests, final ResultsFile beside, final Consumer<Throwable> reports)
+        final Applier applier,
+        final DigestHistory digests,
+        final ResultsFile beside,
+        final BooleanSupplier isReleased,
+        final Consumer<Throwable> reports)
     {
         this.applier = applier;
         this.digests = digests;
+        this.isReleased = isReleased;
         this.reports = reports;
         results = applier.rawResults();
         file = new ResponsesFile(beside.sibling("responses"));
@@ -91,7 +102,9 @@ public final class RawReplayVerifier
     private void compare(final ResponsesFile.Row now)
     {
         final List<ResponsesFile.Row> before = noted.rows().stream().filter(row -> row.key() == now.key()).toList();
-        if (before.stream().anyMatch(row -> row.base() == now.base() && row.responses() != now.responses()))
+        // A state machine with a digest has the hash 0, because its responses may differ on purpose.
+        if (now.responses() != 0 && before.stream().anyMatch(
+            row -> row.base() == now.base() && row.responses() != 0 && row.responses() != now.responses()))
         {
             throw refusal(now, "has replayed its log with other responses than before the restart",
                 "To accept that acknowledged results change");
@@ -151,15 +164,21 @@ public final class RawReplayVerifier
     private boolean isWriteDue()
     {
         return isWriting && noted == null && applier.appliedThrough() != writtenSlot && digests.lastSequence() > 0 &&
-            applier.isBetweenEntries();
+            applier.isBetweenEntries() && !isReleased.getAsBoolean();
     }
 
     private void write()
     {
         writtenSlot = applier.appliedThrough();
+        final List<ResponsesFile.Row> rows = rows();
+        // The state may have been released while its digests were computed.
+        if (isReleased.getAsBoolean())
+        {
+            return;
+        }
         try
         {
-            file.write(new ResponsesFile.Note(writtenSlot, applier.timeNs(), applier.skippedDigest(), rows()));
+            file.write(new ResponsesFile.Note(writtenSlot, applier.timeNs(), applier.skippedDigest(), rows));
         }
         catch (final IOException ex)
         {

@@ -10,7 +10,7 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.protocol.Slot;
 
 /**
- * Adds up hashes of the responses of each raw state machine of the application, since each slot at which a replay may
+ * Adds up hashes of the responses of each raw state machine that lacks a digest, since each slot at which a replay may
  * begin. Synod's own state machines are left out: their code changes only with a release, and services have a {@link
  * ReplayVerifier}.
  */

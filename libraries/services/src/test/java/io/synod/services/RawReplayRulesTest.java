@@ -57,7 +57,7 @@ class RawReplayRulesTest
             (session, request, sequence, buffer, offset, length) -> {}, digests, SkipList.read(directory),
             new AnswerCache(1));
         final RawReplayVerifier verifier =
-            new RawReplayVerifier(applier, digests, new ResultsFile(directory), error -> fail(error));
+            new RawReplayVerifier(applier, digests, new ResultsFile(directory), () -> false, error -> fail(error));
         if (snapshot == null)
         {
             applier.stopAfter(snapshotSlot);
@@ -98,54 +98,64 @@ class RawReplayRulesTest
     @Test
     void aReplayMustRepeatTheResponsesAlsoIfTheLogHasGrown() throws IOException
     {
-        replay(new Tally(1, 0), 2);
+        replay(new Tally(1), 2);
 
-        assertRefused("other responses", () -> replay(new Tally(5, 0), 3));
-        assertRefused("other responses", () -> replay(new Tally(5, 0), 3));
-        assertEquals(3, replay(new Tally(1, 0), 3));
+        assertRefused("other responses", () -> replay(new Tally(5), 3));
+        assertRefused("other responses", () -> replay(new Tally(5), 3));
+        assertEquals(3, replay(new Tally(1), 3));
     }
 
     @Test
     void responsesAreComparedFromTheRestoredSnapshot() throws IOException
     {
         snapshotSlot = 2;
-        replay(new Tally(1, 0), 4);
+        replay(new Tally(1), 4);
 
-        assertRefused("other responses", () -> replay(new Tally(5, 0), 4));
-        assertEquals(4, replay(new Tally(1, 0), 4));
-        assertRefused("other responses", () -> replay(new Tally(5, 0), 4));
+        assertRefused("other responses", () -> replay(new Tally(5), 4));
+        assertEquals(4, replay(new Tally(1), 4));
+        assertRefused("other responses", () -> replay(new Tally(5), 4));
     }
 
     @Test
     void aFirstDigestIsAcceptedAndAnotherOneOnceTheFileIsDeleted() throws IOException
     {
-        replay(new Tally(1, 0), 2);
-        replay(new Tally(1, 7), 2);
+        replay(new Tally(1), 2);
+        replay(new Tally.Digested(1, 7), 2);
 
-        assertRefused("If only digest() has changed", () -> replay(new Tally(1, 31), 2));
+        assertRefused("If only digest() has changed", () -> replay(new Tally.Digested(1, 31), 2));
         Files.delete(directory.resolve("responses"));
-        replay(new Tally(1, 31), 2);
-        assertEquals(2, replay(new Tally(1, 31), 2));
+        replay(new Tally.Digested(1, 31), 2);
+        assertEquals(2, replay(new Tally.Digested(1, 31), 2));
+    }
+
+    @Test
+    void responsesMayDifferIfThereIsADigest() throws IOException
+    {
+        replay(new Tally.Digested(1, 1), 2);
+
+        assertEquals(2, replay(new Tally.Digested(1, 1), 2));
+        assertRefused("another digest", () -> replay(new Tally.Digested(5, 1), 2));
+        assertEquals(2, replay(new Tally(1), 2));
     }
 
     @Test
     void aShorterOrAnotherLogIsNotCompared() throws IOException
     {
-        replay(new Tally(1, 1), 3);
+        replay(new Tally.Digested(1, 1), 3);
 
-        assertEquals(10, replay(new Tally(5, 1), 2));
+        assertEquals(10, replay(new Tally.Digested(5, 1), 2));
         firstTimeNs = 100;
-        assertEquals(14, replay(new Tally(7, 1), 2));
+        assertEquals(14, replay(new Tally.Digested(7, 1), 2));
     }
 
     @Test
     void aTornFileIsIgnored() throws IOException
     {
-        replay(new Tally(1, 1), 2);
+        replay(new Tally.Digested(1, 1), 2);
         final byte[] bytes = Files.readAllBytes(directory.resolve("responses"));
         bytes[bytes.length - Long.BYTES - 1]++;
         Files.write(directory.resolve("responses"), bytes);
 
-        assertEquals(2, replay(new Tally(1, 1), 2));
+        assertEquals(2, replay(new Tally.Digested(1, 1), 2));
     }
 }
