@@ -57,7 +57,9 @@ class ValueEqualityTest
     void aHashTableIsComparedByItsEquals()
     {
         assertTrue(holds(new HashSet<>(Set.of(1, 2)), new TreeSet<>(Set.of(1, 2))));
-        assertFalse(holds(new HashSet<>(Set.of(new int[] {1})), new HashSet<>(Set.of(new int[] {1}))));
+        final Object array = new int[] {1};
+        final Object copy = new int[] {1};
+        assertFalse(holds(new HashSet<>(Set.of(array)), new HashSet<>(Set.of(copy))));
     }
 
     @Test
