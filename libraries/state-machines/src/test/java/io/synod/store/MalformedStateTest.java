@@ -24,8 +24,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** Snapshots and queries with impossible lengths and offsets get a clear error, and allocate little. */
 class MalformedStateTest
 {
-    /** In a snapshot with a tree: mark, chunk length, format, count, name, marks, number of timers. */
-    private static final int FIRST_TIMER = 1 + 4 + 8 + 4 + 8 + 1 + 4;
+    /** In a snapshot with a tree: mark, chunk length, format, restore time, count, name, marks, number of timers. */
+    private static final int FIRST_TIMER = 1 + 4 + 8 + 8 + 4 + 8 + 1 + 4;
 
     private final SnapshotContentsFuzzTest target = new SnapshotContentsFuzzTest();
 
