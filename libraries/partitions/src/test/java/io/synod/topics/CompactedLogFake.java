@@ -114,7 +114,7 @@ final class CompactedLogFake extends PartialLog
     @Override
     public Subscription subscribe(final Start start, final CommandHandler handler)
     {
-        return start.position().isPresent() ? super.subscribe(start, handler) : subscribe(1, handler);
+        return start.kind() == Start.Kind.SEQUENCE ? super.subscribe(start, handler) : subscribe(1, handler);
     }
 
     @Override
