@@ -28,9 +28,13 @@ class KotlinPageTest
     private static final String PAGE = "kotlin.md";
     private static final List<String> FLAGS = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
     private static final String COMPILER_PATH = System.getProperty("java.class.path");
-    /** An application has the standard library, and not what only the compiler needs. */
+    /**
+     * An application has the standard library, and not what only the compiler needs. Its jar of services contains the
+     * reader of metadata, which is still separate here.
+     */
     private static final String CLASS_PATH = Stream.of(COMPILER_PATH.split(File.pathSeparator))
-        .filter(entry -> !entry.contains("jetbrains") || entry.contains("kotlin-stdlib"))
+        .filter(entry -> !entry.contains("jetbrains") || entry.contains("kotlin-stdlib") ||
+            entry.contains("kotlin-metadata-jvm"))
         .collect(Collectors.joining(File.pathSeparator));
     private static final String RUNNER = """
         package book
