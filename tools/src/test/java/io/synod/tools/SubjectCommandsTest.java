@@ -87,7 +87,7 @@ class SubjectCommandsTest
             check(Processes.synod(with("tail", "--subject", "a*b")), 2, "'*' only once");
             Processes.awaitResult(run -> run.exitCode() == 0, with("doctor"));
             check(Processes.synod(with("backup", path("backup"))), 0, "commands 1 to 4");
-            assertEquals(4, Files.readAllBytes(directory.resolve("backup"))[8], "the format");
+            assertEquals(5, Files.readAllBytes(directory.resolve("backup"))[8], "the format");
             member.destroy();
             processes.awaitExit(member, "old.log");
             check(Processes.synod("journal", "dump", path("old")), 0, "rejection");
