@@ -286,6 +286,7 @@ final class NodeLogTest
         {
             try (SynodNode node = Nodes.start(config(0, members, disk)); Appender appender = node.newAppender())
             {
+                TestCluster.await("names the file system", () -> !lines.ofFileSystems.isEmpty());
                 assertEquals(1, lines.ofFileSystems.size());
                 assertTrue(lines.ofFileSystems.get(0).matches("WARNING member 0: .* is on tmpfs, .*"));
                 final UnsafeBuffer command = new UnsafeBuffer(new byte[16 << 10]);
