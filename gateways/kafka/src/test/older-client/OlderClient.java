@@ -25,7 +25,7 @@ import io.synod.kafka.EmbeddedKafka;
 import io.synod.kafka.KafkaGateway;
 import io.synod.kafka.KafkaGatewayConfig;
 import io.synod.node.SynodNode;
-import io.synod.processes.FreePorts;
+import io.synod.tools.cli.LocalPorts;
 import io.synod.transport.keys.Grants;
 import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Keys;
@@ -90,7 +90,7 @@ public final class OlderClient
         KeyFile.write(directory.resolve("keys"), keys);
         final SaslLogin login =
             SaslLogin.of(keys.forClient(Party.client("app", Grants.parse("append,read,administer=*"))));
-        try (SynodNode node = SynodNode.builder(0, FreePorts.members(1), directory.resolve("data")).namedLogs()
+        try (SynodNode node = SynodNode.builder(0, LocalPorts.members(1), directory.resolve("data")).namedLogs()
             .keys(directory.resolve("keys")).start();
             KafkaGateway gateway =
                 KafkaGateway.start(node, KafkaGatewayConfig.at(new InetSocketAddress("127.0.0.1", 0))))
