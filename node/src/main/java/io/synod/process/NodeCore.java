@@ -25,6 +25,7 @@ import io.synod.logs.StateRepairs;
 import io.synod.machine.TrialRestore;
 import io.synod.member.MemberHost;
 import io.synod.member.MemberPorts;
+import io.synod.member.clients.LocalStreams;
 import io.synod.member.clients.MemberWiring;
 import io.synod.member.clients.NodeStreams;
 import io.synod.member.config.MemberConfig;
@@ -94,7 +95,7 @@ public final class NodeCore
         final ReplicatedStateMachine spare)
     {
         final PeerLinks peers = services.transport().peers();
-        final NodeStreams streams = new NodeStreams(config, peers, services.transport().clients());
+        final NodeStreams streams = new NodeStreams(config, peers, new LocalStreams(services.transport().clients()));
         final PeerGate gate =
             new PeerGate(storage.records(), services.volume(), config.peerIdentity(), peers, peers::mute);
         final HeapBudget heap = new HeapBudget(services.freeHeap());
