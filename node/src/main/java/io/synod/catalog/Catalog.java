@@ -15,6 +15,17 @@ import java.util.TreeSet;
 
 import io.synod.LogOptions;
 import io.synod.NamedLogs;
+import io.synod.client.catalog.Alterations;
+import io.synod.client.catalog.CatalogCodec;
+import io.synod.client.catalog.CatalogEntry;
+import io.synod.client.catalog.CatalogLink;
+import io.synod.client.catalog.LogMembership;
+import io.synod.client.catalog.Placement;
+import io.synod.client.catalog.Recovery;
+import io.synod.client.catalog.RecoveryCodec;
+import io.synod.client.catalog.Request;
+import io.synod.client.catalog.Status;
+import io.synod.client.catalog.Update;
 import io.synod.oldformats.OldSnapshots;
 import io.synod.protocol.MemberSet;
 
@@ -26,9 +37,9 @@ import io.synod.protocol.MemberSet;
 public final class Catalog
 {
     /** The id of the catalog's own log. Its entry has no valid name, so clients never see it. */
-    public static final int ID = 1;
+    public static final int ID = CatalogLink.ID;
     /** The name of the catalog's own log, for messages. */
-    public static final String NAME = "(catalog)";
+    public static final String NAME = CatalogLink.NAME;
 
     private static final LogOptions OPTIONS = LogOptions.defaults().withSnapshotInterval(4 << 20);
     /**

@@ -9,6 +9,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 import io.synod.Consistency;
+import io.synod.client.catalog.CatalogCodec;
+import io.synod.client.catalog.CatalogEntry;
+import io.synod.client.catalog.CatalogLink;
+import io.synod.client.catalog.Recovery;
+import io.synod.client.catalog.Request;
+import io.synod.client.catalog.Site;
+import io.synod.client.catalog.Update;
 import io.synod.protocol.MemberSet;
 
 /**

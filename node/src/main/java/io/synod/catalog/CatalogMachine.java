@@ -12,6 +12,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.StateLimit;
+import io.synod.client.catalog.Answer;
+import io.synod.client.catalog.CatalogCodec;
+import io.synod.client.catalog.CatalogEntry;
+import io.synod.client.catalog.Recovery;
+import io.synod.client.catalog.Request;
+import io.synod.client.catalog.Status;
 import io.synod.upgrade.UpgradeQueries;
 
 /** The state machine of log 1: decodes requests for the {@link Catalog}, and encodes its answers. */
@@ -19,9 +25,6 @@ public final class CatalogMachine implements ReplicatedStateMachine
 {
     /** The most entries in one page of a listing. With the longest names and options, a page takes 300 KiB. */
     static final int PAGE_LENGTH = 128;
-
-    /** The text of the answer to a lookup, if the log's kind has a {@link io.synod.MachineKind#reader}. */
-    static final String NEEDS_READER = "reader";
 
     private final Catalog catalog;
     private final Runnable onChange;
@@ -82,7 +85,7 @@ public final class CatalogMachine implements ReplicatedStateMachine
             final CatalogEntry entry = catalog.find(find.name());
             final String failure = catalog.failureOf(find.name());
             final boolean needsReader = entry != null && entry.options().machine().filter(hasReader).isPresent();
-            return entry != null ? answer(Status.OK, needsReader ? NEEDS_READER : "", List.of(entry)) :
+            return entry != null ? answer(Status.OK, needsReader ? Answer.NEEDS_READER : "", List.of(entry)) :
                 failure != null ? answer(Status.FAILED, failure, List.of()) : answer(Status.MISSING, "", List.of());
         }
         if (request instanceof Request.Await await)

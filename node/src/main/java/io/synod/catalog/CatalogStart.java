@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.catalog;
 
+import io.synod.client.catalog.CatalogEntry;
+import io.synod.client.catalog.LogMembership;
 import io.synod.protocol.MemberSet;
 
 /**

@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
 
+import io.synod.client.catalog.CatalogCodec;
+
 /**
  * A set of ids, stored as ranges. The catalog uses it for the ids of dropped logs. Only the ids of existing logs
  * separate those ranges, so the set stays small.

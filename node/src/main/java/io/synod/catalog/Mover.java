@@ -5,6 +5,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
+import io.synod.client.catalog.CatalogEntry;
+import io.synod.client.catalog.LogMembership;
+import io.synod.client.catalog.Placement;
+import io.synod.client.catalog.Update;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;

@@ -6,6 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 
+import io.synod.client.catalog.CatalogEntry;
+import io.synod.client.catalog.LogMembership;
+import io.synod.client.catalog.Placement;
+import io.synod.client.catalog.Update;
 import io.synod.protocol.MemberSet;
 
 /**

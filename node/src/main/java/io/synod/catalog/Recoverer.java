@@ -7,6 +7,12 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 import io.synod.LogSurvivors.State;
+import io.synod.client.catalog.CatalogEntry;
+import io.synod.client.catalog.LogMembership;
+import io.synod.client.catalog.LogNames;
+import io.synod.client.catalog.Recovery;
+import io.synod.client.catalog.ReplicaReport;
+import io.synod.client.catalog.Update;
 import io.synod.protocol.MemberSet;
 import io.synod.support.Causes;
 
@@ -19,7 +25,7 @@ final class Recoverer
     private static final int MAX_CAUSE_LENGTH = 300;
 
     /** A read of a replica's files, started for one inquiry. */
-    private record Inspection(long round, CompletableFuture<Salvage.Contents> contents)
+    private record Inspection(long round, CompletableFuture<ReplicaReport.Contents> contents)
     {
     }
 
@@ -113,7 +119,7 @@ final class Recoverer
             inspections.remove(entry.id());
             return;
         }
-        final CompletableFuture<Salvage.Contents> contents = inspections.compute(entry.id(), (id, last) ->
+        final CompletableFuture<ReplicaReport.Contents> contents = inspections.compute(entry.id(), (id, last) ->
             last != null && last.round() == inquiry.round() ? last :
             new Inspection(inquiry.round(), inspect(id, local))).contents();
         if (contents.isDone())
@@ -123,18 +129,18 @@ final class Recoverer
     }
 
     /** Reads the replica's files. That is slow, so it is skipped if the replica is empty or hears a majority. */
-    private CompletableFuture<Salvage.Contents> inspect(final int id, final Replicas.Local local)
+    private CompletableFuture<ReplicaReport.Contents> inspect(final int id, final Replicas.Local local)
     {
         final boolean isNeedless = local != null && local.fault() == null && (!local.isAdmitted() ||
             2 * MemberSet.size(local.heard() & local.membership().voters()) >
             MemberSet.size(local.membership().voters()));
-        return isNeedless ? CompletableFuture.completedFuture(Salvage.Contents.UNKNOWN) : salvage.inspect(id);
+        return isNeedless ? CompletableFuture.completedFuture(ReplicaReport.Contents.UNKNOWN) : salvage.inspect(id);
     }
 
     private ReplicaReport findingOf(
-        final CatalogEntry entry, final Replicas.Local local, final CompletableFuture<Salvage.Contents> inspected)
+        final CatalogEntry entry, final Replicas.Local local, final CompletableFuture<ReplicaReport.Contents> inspected)
     {
-        final Salvage.Contents contents = inspected.exceptionally(ex -> Salvage.Contents.UNKNOWN).join();
+        final ReplicaReport.Contents contents = inspected.exceptionally(ex -> ReplicaReport.Contents.UNKNOWN).join();
         if (local == null)
         {
             // The files may exist even without a replica. If a directory's plan file (the log's name and options) is
@@ -153,7 +159,8 @@ final class Recoverer
             ex == null ? "" : printable(String.valueOf(Causes.unwrap(ex)))).join();
         return local.isAdmitted() ?
             new ReplicaReport(nodeId, State.RUNNING, local.membership(), local.heard(), contents, problem) :
-            new ReplicaReport(nodeId, State.EMPTY, LogMembership.NONE, MemberSet.EMPTY, Salvage.Contents.UNKNOWN, "");
+            new ReplicaReport(
+                nodeId, State.EMPTY, LogMembership.NONE, MemberSet.EMPTY, ReplicaReport.Contents.UNKNOWN, "");
     }
 
     private static String printable(final String cause)

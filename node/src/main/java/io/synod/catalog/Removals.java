@@ -4,6 +4,9 @@ package io.synod.catalog;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
+import io.synod.client.catalog.CatalogEntry;
+import io.synod.client.catalog.LogMembership;
+import io.synod.client.catalog.Update;
 import io.synod.protocol.MemberSet;
 
 /**

@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
+import io.synod.client.catalog.CatalogEntry;
+import io.synod.client.catalog.Update;
 import io.synod.protocol.MemberSet;
 
 /**

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import io.synod.client.catalog.CatalogEntry;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.client.LogNote;
 

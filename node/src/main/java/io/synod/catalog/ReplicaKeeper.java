@@ -5,6 +5,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
+import io.synod.client.catalog.CatalogEntry;
+import io.synod.client.catalog.LogNames;
+import io.synod.client.catalog.Update;
 import io.synod.protocol.MemberSet;
 
 /** Opens and deletes this node's replicas as the catalog requires, and reports the missing ones. */

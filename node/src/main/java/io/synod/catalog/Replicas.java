@@ -3,6 +3,9 @@ package io.synod.catalog;
 
 import java.util.Collection;
 
+import io.synod.client.catalog.CatalogEntry;
+import io.synod.client.catalog.LogMembership;
+import io.synod.client.catalog.Site;
 import io.synod.transport.client.MemberOrder;
 
 /** The replicas of named logs on one node, as its {@link CatalogAgent} sees and changes them. No method blocks. */

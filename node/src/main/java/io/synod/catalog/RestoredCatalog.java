@@ -6,6 +6,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 import io.synod.LogOptions;
+import io.synod.client.catalog.CatalogCodec;
+import io.synod.client.catalog.LogNames;
+import io.synod.client.catalog.Placement;
+import io.synod.client.catalog.Request;
+import io.synod.client.catalog.Update;
 import io.synod.protocol.MemberSet;
 
 /**

@@ -4,7 +4,8 @@ package io.synod.catalog;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 
-import io.synod.LogSurvivors;
+import io.synod.client.catalog.CatalogEntry;
+import io.synod.client.catalog.ReplicaReport;
 
 /**
  * The operations with which a {@link CatalogAgent} can replace damaged replicas, and continue logs that have lost their
@@ -12,13 +13,6 @@ import io.synod.LogSurvivors;
  */
 public interface Salvage
 {
-    /** What a replica's files contain. {@code chainBallot} is the ballot of the last leader that it followed. */
-    record Contents(long chainBallot, long lastSequence, long certainSequence)
-    {
-        /** For files that were not read. */
-        static final Contents UNKNOWN = new Contents(0, LogSurvivors.UNKNOWN, LogSurvivors.UNKNOWN);
-    }
-
     /** Returns whether the replica has failed to start because its files are corrupt or missing. */
     boolean isDamaged(int id);
 
@@ -41,7 +35,7 @@ public interface Salvage
     void stop(int id, String cause);
 
     /** Reads a replica's files, whether it runs or not. */
-    CompletableFuture<Contents> inspect(int id);
+    CompletableFuture<ReplicaReport.Contents> inspect(int id);
 
     /**
      * Continues a log from this node's replica alone. The replica is replaced with a new incarnation that has the same

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
+import io.synod.client.catalog.Site;
+import io.synod.client.catalog.Update;
 import io.synod.protocol.MemberSet;
 
 /**

@@ -10,7 +10,7 @@
  *   The agent's parts are Planner, ReplicaKeeper, Mover, Repairer and Recoverer. It acts through Replicas and Salvage.
  * </pre>
  *
- * May import: io.synod's interfaces, oldformats, transport, and the core.
+ * May import: io.synod's interfaces, client.catalog, oldformats, transport, and the core.
  */
 @Internal
 package io.synod.catalog;

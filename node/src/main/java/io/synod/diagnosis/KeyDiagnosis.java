@@ -31,7 +31,7 @@ record KeyDiagnosis(List<? extends MemberAnswer> answers)
         {
             final StringJoiner found = new StringJoiner("; ", "the members use different key files: ", "");
             members.forEach((fingerprint, ids) ->
-                found.add("fingerprint " + Keys.fingerprintText(fingerprint) + " on " + StatusFormat.members(ids)));
+                found.add("fingerprint " + Keys.fingerprintText(fingerprint) + " on " + MemberSet.describe(ids)));
             symptoms.add(new Symptom(
                 found.toString(),
                 "a withdrawn or restricted client keeps its access through a member with an outdated file, and " +
@@ -64,7 +64,7 @@ record KeyDiagnosis(List<? extends MemberAnswer> answers)
             .mapToLong(answer -> MemberSet.of(answer.address().memberId())).reduce(MemberSet.EMPTY, (a, b) -> a | b);
         return witnesses == MemberSet.EMPTY ? null : new Symptom(
             who + " does not respond, and its host uses a secret that is not in the key file of " +
-                StatusFormat.members(witnesses),
+                MemberSet.describe(witnesses),
             "one side has missed a new secret or has the wrong key file, so they reject each other's datagrams",
             COPY);
     }

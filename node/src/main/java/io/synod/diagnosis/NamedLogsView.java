@@ -148,7 +148,7 @@ public final class NamedLogsView
     {
         if (isEnabled() && without != MemberSet.EMPTY)
         {
-            symptoms.add(new Symptom("namedLogs is off on " + StatusFormat.members(without) + ", but on elsewhere",
+            symptoms.add(new Symptom("namedLogs is off on " + MemberSet.describe(without) + ", but on elsewhere",
                 "named logs are first available when all members have the option; a member without it serves none",
                 "restart these members with namedLogs=true"));
         }
@@ -169,7 +169,7 @@ public final class NamedLogsView
     {
         final Trouble first = same.get(0);
         return new Symptom(
-            "log " + first.note.log() + ": " + wording.brief + ", seen by " + StatusFormat.members(first.members) +
+            "log " + first.note.log() + ": " + wording.brief + ", seen by " + MemberSet.describe(first.members) +
                 (first.note.text().isEmpty() ? "" : ": " + first.note.text()) + (same.size() == 1 ? "" : same.stream()
                 .skip(1).limit(LISTED).map(next -> next.note.log()).collect(Collectors.joining(", ", "; also ", ""))),
             wording.means, wording.remedy, "a named log: " + wording.brief);

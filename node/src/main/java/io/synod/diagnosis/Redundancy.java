@@ -78,7 +78,7 @@ public final class Redundancy
         final String cause = ", because " + ReportedMembers.named(down, " is", " are") + " down";
         return new Symptom(start + names + cause,
             "the running voters are only just a majority, so do not stop or restart any of them",
-            "start or replace " + StatusFormat.members(down) + ". Remove a member that is gone for good with " +
+            "start or replace " + MemberSet.describe(down) + ". Remove a member that is gone for good with " +
                 "'synod member remove " + MemberSet.first(down) + " --members ...'",
             start + cause);
     }

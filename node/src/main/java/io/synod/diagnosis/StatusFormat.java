@@ -67,14 +67,8 @@ public final class StatusFormat
             members.remove(own.fingerprint());
             members.forEach((fingerprint, ids) -> out.println("keys: " + Credentials.source(config) +
                 " has fingerprint " + Keys.fingerprintText(own.fingerprint()) + ", but the key file on " +
-                members(ids) + " has " + Keys.fingerprintText(fingerprint)));
+                MemberSet.describe(ids) + " has " + Keys.fingerprintText(fingerprint)));
         }
-    }
-
-    /** Names a set of members, as in {@code member 2} or {@code members 0, 1}. */
-    public static String members(final long ids)
-    {
-        return (MemberSet.size(ids) == 1 ? "member " : "members ") + MemberSet.toString(ids);
     }
 
     /** A hint that wrong credentials may be why no member answers. Members ignore such clients silently. */

@@ -128,7 +128,7 @@ public final class VersionDiagnosis
     private String deployed(final String machine)
     {
         return bySupported(machine).entrySet().stream()
-            .map(group -> group.getKey() + " on " + StatusFormat.members(group.getValue()))
+            .map(group -> group.getKey() + " on " + MemberSet.describe(group.getValue()))
             .collect(Collectors.joining("; "));
     }
 
@@ -186,16 +186,16 @@ public final class VersionDiagnosis
         {
             if (version < newest(machine))
             {
-                obstacles.add("the code on " + StatusFormat.members(ids) + " supports only version " + version);
+                obstacles.add("the code on " + MemberSet.describe(ids) + " supports only version " + version);
             }
         });
         if (deviating(machine) != MemberSet.EMPTY)
         {
-            obstacles.add("the code on " + StatusFormat.members(deviating(machine)) + " defines it differently");
+            obstacles.add("the code on " + MemberSet.describe(deviating(machine)) + " defines it differently");
         }
         if (members != answering)
         {
-            obstacles.add("there is no response from " + StatusFormat.members(members & ~answering));
+            obstacles.add("there is no response from " + MemberSet.describe(members & ~answering));
         }
         return obstacles;
     }
@@ -220,7 +220,7 @@ public final class VersionDiagnosis
         }
         final long needing = members & ~membersWithDetails(machine, each -> each.stored() >= active);
         return Optional.of("the code before version " + active + (needing == MemberSet.EMPTY ?
-            " is no longer needed" : " is still needed by " + StatusFormat.members(needing)));
+            " is no longer needed" : " is still needed by " + MemberSet.describe(needing)));
     }
 
     /** Describes what each pending activation is waiting for. These are steps of an upgrade, not problems. */
@@ -273,7 +273,7 @@ public final class VersionDiagnosis
             {
                 symptoms.add(new Symptom(
                     "version " + newest(machine) + " of " + nameOf(machine) + " is defined differently on " +
-                    StatusFormat.members(deviating(machine)) + " than on the others",
+                    MemberSet.describe(deviating(machine)) + " than on the others",
                     "the code was changed without a new version, so the members cannot activate it, or may diverge",
                     "deploy the same code on all members, and raise the version with each change"));
             }

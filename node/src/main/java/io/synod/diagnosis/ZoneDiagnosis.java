@@ -60,7 +60,7 @@ public final class ZoneDiagnosis
             status.placement.zones().keySet().stream().reduce(status.voters, MemberSet::without, (a, b) -> a & b);
         if (unzoned != MemberSet.EMPTY)
         {
-            symptoms.add(new Symptom("no zone is set on " + StatusFormat.members(unzoned) + ", but elsewhere",
+            symptoms.add(new Symptom("no zone is set on " + MemberSet.describe(unzoned) + ", but elsewhere",
                 "a member without a zone is assumed to fail alone, so logs may not survive the loss of its real zone",
                 "set the options zone and namedLogs=true on every member, and restart the members one at a time"));
         }

@@ -16,7 +16,6 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 
 import io.synod.diagnosis.Redundancy;
-import io.synod.diagnosis.StatusFormat;
 import io.synod.member.config.LogLevel;
 import io.synod.member.metrics.MemberMetrics;
 import io.synod.member.metrics.Metric;
@@ -24,6 +23,7 @@ import io.synod.process.NodeCore;
 import io.synod.process.NodeProcess;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.ConfigException.Prospect;
+import io.synod.protocol.MemberSet;
 import io.synod.spi.MetricVisitor;
 import io.synod.spi.MetricsPage;
 import io.synod.transport.client.AlarmKind;
@@ -269,7 +269,7 @@ public final class MemberPages implements AutoCloseable
         final MemberMetrics metrics = running.member().metrics();
         if (!running.takesPart())
         {
-            return "the member is waiting for " + StatusFormat.members(running.membersNotMet());
+            return "the member is waiting for " + MemberSet.describe(running.membersNotMet());
         }
         final String machineProblem = running.machineProblem();
         if (machineProblem != null)

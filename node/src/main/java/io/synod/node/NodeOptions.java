@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
-import io.synod.catalog.Site;
 import io.synod.client.ClientTimes;
+import io.synod.client.catalog.Site;
 import io.synod.journal.Durability;
 import io.synod.journal.JournalConfig;
 import io.synod.member.config.Activation;

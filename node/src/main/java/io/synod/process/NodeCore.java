@@ -17,7 +17,6 @@ import org.agrona.concurrent.NanoClock;
 import io.synod.ReplicatedStateMachine;
 import io.synod.applier.DivergenceReports;
 import io.synod.applier.HeapBudget;
-import io.synod.diagnosis.StatusFormat;
 import io.synod.logs.LogSurvey;
 import io.synod.logs.NodeContext;
 import io.synod.logs.ReplicaManager;
@@ -198,7 +197,7 @@ public final class NodeCore
         }
         final long awaited = metrics.get(Metric.AWAITED_LINKS);
         return awaited == MemberSet.EMPTY ? null :
-            "the member has no two-way link to " + StatusFormat.members(awaited) + " yet" + RISK;
+            "the member has no two-way link to " + MemberSet.describe(awaited) + " yet" + RISK;
     }
 
     /** Asks all logs to hand over leadership. Each latch opens when its log has done so, or has given up. */

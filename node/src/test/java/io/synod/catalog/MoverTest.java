@@ -8,6 +8,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 import io.synod.LogOptions;
+import io.synod.client.catalog.CatalogEntry;
+import io.synod.client.catalog.LogMembership;
+import io.synod.client.catalog.Placement;
+import io.synod.client.catalog.Site;
+import io.synod.client.catalog.Update;
 import io.synod.transport.client.MemberOrder;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;

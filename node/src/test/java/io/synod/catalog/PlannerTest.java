@@ -23,6 +23,17 @@ import org.junit.jupiter.api.Test;
 
 import io.synod.Consistency;
 import io.synod.LogOptions;
+import io.synod.client.catalog.Answer;
+import io.synod.client.catalog.CatalogClient;
+import io.synod.client.catalog.CatalogCodec;
+import io.synod.client.catalog.CatalogEntry;
+import io.synod.client.catalog.CatalogLink;
+import io.synod.client.catalog.LogMembership;
+import io.synod.client.catalog.Placement;
+import io.synod.client.catalog.Request;
+import io.synod.client.catalog.Site;
+import io.synod.client.catalog.Status;
+import io.synod.client.catalog.Update;
 import io.synod.protocol.MemberSet;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;

@@ -16,6 +16,13 @@ import org.junit.jupiter.api.Test;
 
 import io.synod.LogOptions;
 import io.synod.LogSurvivors.State;
+import io.synod.client.catalog.CatalogCodec;
+import io.synod.client.catalog.LogMembership;
+import io.synod.client.catalog.Placement;
+import io.synod.client.catalog.ReplicaReport;
+import io.synod.client.catalog.Request;
+import io.synod.client.catalog.Status;
+import io.synod.client.catalog.Update;
 import io.synod.protocol.MemberSet;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -51,7 +58,7 @@ final class RecoveryTest
     private static ReplicaReport finding(final int node, final State state, final long ballot, final long last)
     {
         return new ReplicaReport(node, state, state == State.RUNNING ? OLD : LogMembership.NONE,
-            state == State.RUNNING ? MemberSet.of(node) : 0, new Salvage.Contents(ballot, last, last - 5), "");
+            state == State.RUNNING ? MemberSet.of(node) : 0, new ReplicaReport.Contents(ballot, last, last - 5), "");
     }
 
     /** Returns the round. */

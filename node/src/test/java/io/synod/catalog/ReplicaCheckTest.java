@@ -9,6 +9,11 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 import io.synod.LogOptions;
+import io.synod.client.catalog.CatalogEntry;
+import io.synod.client.catalog.LogMembership;
+import io.synod.client.catalog.Placement;
+import io.synod.client.catalog.Request;
+import io.synod.client.catalog.Update;
 import io.synod.transport.client.LogNote;
 import io.synod.transport.client.MemberOrder;
 

@@ -6,6 +6,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 import io.synod.LogOptions;
+import io.synod.client.catalog.LogMembership;
+import io.synod.client.catalog.Placement;
+import io.synod.client.catalog.Request;
+import io.synod.client.catalog.Site;
+import io.synod.client.catalog.Update;
 import io.synod.protocol.MemberSet;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;

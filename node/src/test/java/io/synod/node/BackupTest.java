@@ -26,7 +26,7 @@ import io.synod.backup.BackupSummary;
 import io.synod.backup.BackupWriter;
 import io.synod.backup.Restore;
 import io.synod.client.aeron.ClientConnection;
-import io.synod.client.backup.BackupClient;
+import io.synod.download.BackupClient;
 import io.synod.protocol.ConfigException;
 import io.synod.retention.RetentionConfig;
 import io.synod.transport.client.MemberChange;

@@ -29,7 +29,7 @@ import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.backup.BackupWriter;
 import io.synod.client.aeron.ClientConnection;
-import io.synod.client.backup.BackupClient;
+import io.synod.download.BackupClient;
 import io.synod.journal.Durability;
 import io.synod.transport.aeron.DriverMode;
 import io.synod.transport.driver.EndpointSuppliers;

@@ -82,6 +82,12 @@ public final class MemberSet
         return next == NOBODY ? first(members) : next;
     }
 
+    /** Names a set of members, as in {@code member 2} or {@code members 0, 1}. */
+    public static String describe(final long members)
+    {
+        return (size(members) == 1 ? "member " : "members ") + toString(members);
+    }
+
     /** Formats the ids, as in {@code 0, 1, 2}. */
     public static String toString(final long members)
     {

@@ -7,8 +7,8 @@ import java.util.function.Supplier;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.IdleStrategy;
 
-import io.synod.runtime.FaultStop;
 import io.synod.support.Daemon;
+import io.synod.support.FaultStop;
 import io.synod.transport.aeron.NapIdleStrategy;
 
 /** Polls a {@link FutureClient} on a dedicated thread. After a fault, a new client gets a new thread. */

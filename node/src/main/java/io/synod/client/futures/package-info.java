@@ -11,7 +11,7 @@
  *                         +--&gt; Polled, Callbacks: DedicatedThread and CallbackThreads, or LoopPolling for both
  * </pre>
  *
- * May import: the API, {@code client.aeron}, {@code handle}, {@code runtime} for its {@code FaultStop}.
+ * May import: the API, {@code client.aeron}, {@code handle}.
  */
 @Internal
 package io.synod.client.futures;

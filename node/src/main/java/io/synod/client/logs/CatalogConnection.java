@@ -10,13 +10,11 @@ import java.util.function.Function;
 import io.synod.Consistency;
 import io.synod.LogOptions;
 import io.synod.SynodException;
-import io.synod.catalog.Catalog;
-import io.synod.catalog.CatalogLink;
 import io.synod.client.aeron.LogRoute;
+import io.synod.client.catalog.CatalogLink;
 import io.synod.client.futures.FutureClient;
 import io.synod.client.futures.Outcome;
 import io.synod.client.futures.Request;
-import io.synod.diagnosis.StatusFormat;
 import io.synod.failure.Reason;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.MemberSet;
@@ -74,9 +72,10 @@ final class CatalogConnection implements CatalogLink
     {
         if (log == null || log.route().hasFailed())
         {
-            final LogRoute route = new LogRoute(Catalog.NAME, () -> connector.askNodes(isSearching, this::onStatuses));
+            final LogRoute route =
+                new LogRoute(CatalogLink.NAME, () -> connector.askNodes(isSearching, this::onStatuses));
             route.outliveCluster();
-            route.update(Catalog.ID, nodes);
+            route.update(CatalogLink.ID, nodes);
             log = connector.open(route, LogOptions.defaults(), LogConnector.LINGER_NS);
         }
         return log;
@@ -92,7 +91,7 @@ final class CatalogConnection implements CatalogLink
             return;
         }
         nodes = newest.voters | newest.learners();
-        log.route().update(Catalog.ID, nodes);
+        log.route().update(CatalogLink.ID, nodes);
         final long without = newest.voters & statuses.keySet().stream().filter(id -> statuses.get(id).namedLogs == null)
             .mapToLong(MemberSet::of).reduce(MemberSet.EMPTY, (some, others) -> some | others);
         final boolean hasLogs =
@@ -100,7 +99,7 @@ final class CatalogConnection implements CatalogLink
         if (without != MemberSet.EMPTY && !hasLogs)
         {
             log.route().fail(Reason.NAMED_LOGS_DISABLED, "named logs are not enabled: set namedLogs=true on every " +
-                "member, and restart " + StatusFormat.members(without));
+                "member, and restart " + MemberSet.describe(without));
         }
     }
 }

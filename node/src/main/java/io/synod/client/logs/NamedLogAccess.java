@@ -6,12 +6,12 @@ import java.time.Duration;
 import io.synod.Appender;
 import io.synod.CommandHandler;
 import io.synod.OrderedLog;
-import io.synod.catalog.Catalog;
 import io.synod.client.AdminRequests;
 import io.synod.client.ClientCore;
 import io.synod.client.aeron.ClientConnection;
 import io.synod.client.aeron.LogRoute;
 import io.synod.client.aeron.RemoteClient;
+import io.synod.client.catalog.CatalogLink;
 import io.synod.client.futures.LogFutures;
 import io.synod.transport.keys.Party;
 import io.synod.transport.keys.Party.Right;
@@ -57,7 +57,7 @@ public final class NamedLogAccess extends LogAccess
         if (party == null)
         {
             super.party().requireNamedLogs();
-            party = route.id() == Catalog.ID ? super.party().onAllLogs() : super.party().on(route.name());
+            party = route.id() == CatalogLink.ID ? super.party().onAllLogs() : super.party().on(route.name());
         }
         return party;
     }
@@ -66,7 +66,7 @@ public final class NamedLogAccess extends LogAccess
     public void require(final Right right)
     {
         connector.refuseIfEnded();
-        if (route.id() == Catalog.ID)
+        if (route.id() == CatalogLink.ID)
         {
             // The catalog's state machine checks the rights of each request.
             super.party().requireNamedLogs();

@@ -11,7 +11,7 @@ import io.synod.LogDescription;
 import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.catalog.Catalog;
-import io.synod.catalog.CatalogEntry;
+import io.synod.client.catalog.CatalogEntry;
 import io.synod.client.logs.ClusterLogs;
 import io.synod.spi.LocalCatalog;
 

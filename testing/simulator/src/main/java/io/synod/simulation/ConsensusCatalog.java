@@ -15,9 +15,9 @@ import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.MachineKind;
 import io.synod.catalog.Catalog;
-import io.synod.catalog.CatalogClient;
-import io.synod.catalog.CatalogEntry;
-import io.synod.catalog.CatalogLink;
+import io.synod.client.catalog.CatalogClient;
+import io.synod.client.catalog.CatalogEntry;
+import io.synod.client.catalog.CatalogLink;
 import io.synod.simulator.catalog.WholeNodes;
 import io.synod.simulator.plan.NodeSettings;
 

@@ -22,7 +22,7 @@ import io.synod.backup.BackupSummary;
 import io.synod.backup.Restore;
 import io.synod.catalog.Catalog;
 import io.synod.client.aeron.ClientConnection;
-import io.synod.client.backup.BackupClient;
+import io.synod.download.BackupClient;
 import io.synod.messaging.Messaging;
 import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;

@@ -14,10 +14,10 @@ import java.util.concurrent.TimeoutException;
 
 import io.synod.LogInfo;
 import io.synod.NamedLogs;
-import io.synod.catalog.CatalogEntry;
-import io.synod.client.backup.BackupClient;
+import io.synod.client.catalog.CatalogEntry;
 import io.synod.client.logs.ClusterLogs;
 import io.synod.client.logs.NamedLogAccess;
+import io.synod.download.BackupClient;
 import io.synod.node.FutureLog;
 import io.synod.node.SynodClient;
 import io.synod.transport.keys.Party;

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 import io.synod.LogOptions;
 import io.synod.client.AdminRequests;
 import io.synod.client.aeron.AdminCall;
-import io.synod.client.backup.BackupClient;
+import io.synod.download.BackupClient;
 import io.synod.messaging.AtomicAppender;
 import io.synod.messaging.Messaging;
 import io.synod.node.FutureLog;

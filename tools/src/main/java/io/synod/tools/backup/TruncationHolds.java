@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import io.synod.client.aeron.LogRoute;
-import io.synod.client.backup.BackupClient;
+import io.synod.download.BackupClient;
 import io.synod.support.Daemon;
 import io.synod.topics.transactional.TransactionKeys;
 

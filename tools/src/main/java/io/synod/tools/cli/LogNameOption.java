@@ -4,7 +4,7 @@ package io.synod.tools.cli;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-import io.synod.catalog.LogNames;
+import io.synod.client.catalog.LogNames;
 
 /** Reads the name of a log on the command line. */
 public final class LogNameOption implements ITypeConverter<String>

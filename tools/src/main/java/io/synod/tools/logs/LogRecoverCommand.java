@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 import io.synod.LogInfo;
 import io.synod.LogSurvivors;
 import io.synod.NamedLogs;
-import io.synod.catalog.RecoveryClient;
+import io.synod.client.catalog.RecoveryClient;
 import io.synod.node.SynodClient;
 import io.synod.tools.cli.ClientCommand;
 import io.synod.tools.cli.CommandClient;

@@ -14,7 +14,6 @@ import picocli.CommandLine.Parameters;
 
 import io.synod.NamedLogs;
 import io.synod.SynodException;
-import io.synod.diagnosis.StatusFormat;
 import io.synod.failure.Reason;
 import io.synod.protocol.MemberSet;
 import io.synod.tools.cli.Exit;
@@ -118,7 +117,7 @@ public final class SkipCommand extends LogsTool
 
     private String names(final Predicate<SkipState> test)
     {
-        return members(test) == MemberSet.EMPTY ? "no member" : StatusFormat.members(members(test));
+        return members(test) == MemberSet.EMPTY ? "no member" : MemberSet.describe(members(test));
     }
 
     /** Members may be in different memberships, so this needs a majority of each. */

@@ -9,7 +9,7 @@ import io.synod.backup.BackupInput;
 import io.synod.backup.BackupSummary;
 import io.synod.backup.Restore;
 import io.synod.catalog.ImportSource;
-import io.synod.catalog.LogNames;
+import io.synod.client.catalog.LogNames;
 import io.synod.messaging.Messaging;
 import io.synod.messaging.TargetCopies;
 import io.synod.protocol.ConfigException;

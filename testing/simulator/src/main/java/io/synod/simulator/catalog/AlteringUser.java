@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 
 import io.synod.LogOptions;
 import io.synod.catalog.Catalog;
-import io.synod.catalog.CatalogClient;
+import io.synod.client.catalog.CatalogClient;
 import io.synod.protocol.MemberSet;
 import io.synod.simulator.check.Violation;
 import io.synod.simulator.plan.SimRandom;

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 import io.synod.catalog.Catalog;
-import io.synod.catalog.CatalogEntry;
 import io.synod.catalog.Zones;
+import io.synod.client.catalog.CatalogEntry;
 import io.synod.protocol.MemberSet;
 import io.synod.quorum.CurrentMembership;
 import io.synod.simulator.check.Violation;

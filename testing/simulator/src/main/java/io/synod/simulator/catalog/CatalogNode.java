@@ -15,7 +15,7 @@ import io.synod.catalog.Catalog;
 import io.synod.catalog.CatalogMachine;
 import io.synod.catalog.Replicas;
 import io.synod.catalog.Salvage;
-import io.synod.catalog.Site;
+import io.synod.client.catalog.Site;
 import io.synod.logs.NamedReplica;
 import io.synod.logs.agent.CatalogProbe;
 import io.synod.logs.agent.NodeCatalog;

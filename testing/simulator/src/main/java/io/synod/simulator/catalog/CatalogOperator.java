@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 import io.synod.catalog.Catalog;
-import io.synod.catalog.CatalogEntry;
+import io.synod.client.catalog.CatalogEntry;
 import io.synod.protocol.MemberSet;
 import io.synod.quorum.CurrentMembership;
 import io.synod.simulator.cluster.SimDisk;

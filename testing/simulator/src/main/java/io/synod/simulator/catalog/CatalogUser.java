@@ -11,7 +11,7 @@ import io.synod.MachineKind;
 import io.synod.ReplicatedStateMachine;
 import io.synod.SynodException;
 import io.synod.catalog.Catalog;
-import io.synod.catalog.CatalogClient;
+import io.synod.client.catalog.CatalogClient;
 import io.synod.failure.Reason;
 import io.synod.failure.SynodFailure;
 import io.synod.simulator.check.Violation;

@@ -6,10 +6,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import io.synod.LogInfo;
-import io.synod.catalog.CatalogEntry;
 import io.synod.catalog.Replicas;
 import io.synod.catalog.Salvage;
-import io.synod.catalog.Site;
+import io.synod.client.catalog.CatalogEntry;
+import io.synod.client.catalog.ReplicaReport.Contents;
+import io.synod.client.catalog.Site;
 import io.synod.simulator.check.Violation;
 import io.synod.simulator.cluster.SimDisk;
 import io.synod.transport.client.MemberOrder;

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 
 import io.synod.Consistency;
 import io.synod.UnknownOutcomeException;
-import io.synod.catalog.CatalogLink;
+import io.synod.client.catalog.CatalogLink;
 
 /**
  * A connection to the catalog of {@link WholeNodes}. Until the run's faults end, some requests are late, and some

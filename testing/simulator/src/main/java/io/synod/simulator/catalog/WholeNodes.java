@@ -18,7 +18,7 @@ import io.synod.LogInfo;
 import io.synod.ReplicatedStateMachine;
 import io.synod.backup.RestoreMark;
 import io.synod.catalog.Catalog;
-import io.synod.catalog.CatalogEntry;
+import io.synod.client.catalog.CatalogEntry;
 import io.synod.member.membership.KnownMembers;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Slot;

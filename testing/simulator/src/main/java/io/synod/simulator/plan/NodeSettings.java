@@ -2,7 +2,7 @@
 package io.synod.simulator.plan;
 
 import io.synod.catalog.Catalog;
-import io.synod.catalog.CatalogEntry;
+import io.synod.client.catalog.CatalogEntry;
 import io.synod.journal.Durability;
 import io.synod.quorum.Membership;
 import io.synod.role.Limits;

@@ -15,10 +15,10 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 import io.synod.catalog.Catalog;
-import io.synod.catalog.CatalogEntry;
-import io.synod.catalog.LogMembership;
-import io.synod.catalog.Site;
 import io.synod.catalog.ZoneCheck;
+import io.synod.client.catalog.CatalogEntry;
+import io.synod.client.catalog.LogMembership;
+import io.synod.client.catalog.Site;
 import io.synod.protocol.MemberSet;
 import io.synod.simulator.catalog.AlteringUser;
 import io.synod.simulator.catalog.CatalogNode;

@@ -20,7 +20,7 @@ final class CatalogMutants
     private static final String MOVER = "catalog/Mover.java";
     private static final String PLANNER = "catalog/Planner.java";
     private static final String RECOVERER = "catalog/Recoverer.java";
-    private static final String RECOVERY = "catalog/Recovery.java";
+    private static final String RECOVERY = "client/catalog/Recovery.java";
     private static final String REPAIRER = "catalog/Repairer.java";
     private static final String REMOVALS = "catalog/Removals.java";
     private static final String START = "catalog/CatalogStart.java";
@@ -36,7 +36,7 @@ final class CatalogMutants
         Mutant.of("The first voter creates the catalog alone", "C1", START,
             "            replicas.found(entry, nodes.voters());\n",
             "            replicas.found(entry, MemberSet.of(nodeId));\n"),
-        Mutant.of("A client uses a log that is still being created", "C1", "catalog/Request.java",
+        Mutant.of("A client uses a log that is still being created", "C1", "client/catalog/Request.java",
             "answer.entries().get(0).isCreating();",
             "answer.entries().get(0).id() <= 0;"),
         Mutant.of("New founders get the id of the first ones", "V2", CATALOG,

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.catalog;
+package io.synod.client.catalog;
 
 import io.synod.protocol.MemberSet;
 
@@ -13,9 +13,9 @@ import io.synod.protocol.MemberSet;
  */
 public record Placement(long voters, long learners, int leader)
 {
-    static final Placement NONE = new Placement(MemberSet.EMPTY, MemberSet.EMPTY, MemberSet.NOBODY);
+    public static final Placement NONE = new Placement(MemberSet.EMPTY, MemberSet.EMPTY, MemberSet.NOBODY);
 
-    long members()
+    public long members()
     {
         return voters | learners;
     }

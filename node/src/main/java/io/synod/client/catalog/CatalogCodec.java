@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.catalog;
+package io.synod.client.catalog;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -21,7 +21,7 @@ import io.synod.protocol.MemberSet;
 import io.synod.transport.keys.Grants;
 
 /** Encodes the catalog's requests, answers and entries. Commands are stored, so their encoding never changes. */
-final class CatalogCodec
+public final class CatalogCodec
 {
     // The codes 8 and 25 are taken by UpgradeQueries.
     private static final int CREATE = 1;
@@ -45,13 +45,13 @@ final class CatalogCodec
     private static final int OF_RECOVERY = 24;
 
     @FunctionalInterface
-    interface Writer<T>
+    public interface Writer<T>
     {
         void write(DataOutput out, T value) throws IOException;
     }
 
     @FunctionalInterface
-    interface Reader<T>
+    public interface Reader<T>
     {
         T read(DataInput in) throws IOException;
     }
@@ -60,18 +60,18 @@ final class CatalogCodec
     {
     }
 
-    static byte[] encode(final Request request)
+    public static byte[] encode(final Request request)
     {
         return bytesOf(request, CatalogCodec::writeRequest);
     }
 
-    static byte[] encode(final Answer answer)
+    public static byte[] encode(final Answer answer)
     {
         return bytesOf(answer, CatalogCodec::writeAnswer);
     }
 
     /** Returns null if the bytes are not a request. */
-    static Request decodeRequest(final byte[] bytes)
+    public static Request decodeRequest(final byte[] bytes)
     {
         try
         {
@@ -85,7 +85,7 @@ final class CatalogCodec
         }
     }
 
-    static Answer decodeAnswer(final byte[] bytes)
+    public static Answer decodeAnswer(final byte[] bytes)
     {
         try
         {
@@ -102,7 +102,7 @@ final class CatalogCodec
         }
     }
 
-    static <T> byte[] bytesOf(final T value, final Writer<T> writer)
+    public static <T> byte[] bytesOf(final T value, final Writer<T> writer)
     {
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try
@@ -296,19 +296,19 @@ final class CatalogCodec
         };
     }
 
-    static void writeLocate(final DataOutput out, final Update.Locate locate) throws IOException
+    public static void writeLocate(final DataOutput out, final Update.Locate locate) throws IOException
     {
         out.writeByte(locate.node());
         out.writeUTF(locate.site().zone());
         out.writeByte(locate.site().priority());
     }
 
-    static Update.Locate readLocate(final DataInput in) throws IOException
+    public static Update.Locate readLocate(final DataInput in) throws IOException
     {
         return new Update.Locate(readNode(in), new Site(in.readUTF(), in.readUnsignedByte()));
     }
 
-    static void writeEntry(final DataOutput out, final CatalogEntry entry) throws IOException
+    public static void writeEntry(final DataOutput out, final CatalogEntry entry) throws IOException
     {
         out.writeInt(entry.id());
         out.writeUTF(entry.name());
@@ -321,7 +321,7 @@ final class CatalogCodec
         out.writeLong(entry.applicants());
     }
 
-    static CatalogEntry readEntry(final DataInput in) throws IOException
+    public static CatalogEntry readEntry(final DataInput in) throws IOException
     {
         return new CatalogEntry(in.readInt(), in.readUTF(), LogOptions.parse(in.readUTF()), in.readLong(),
             in.readLong(), readPlacement(in), readMembership(in), in.readLong(), in.readLong());
@@ -366,7 +366,7 @@ final class CatalogCodec
         return node;
     }
 
-    static <T> void writeList(final DataOutput out, final Collection<T> values, final Writer<T> writer)
+    public static <T> void writeList(final DataOutput out, final Collection<T> values, final Writer<T> writer)
         throws IOException
     {
         out.writeInt(values.size());
@@ -376,7 +376,7 @@ final class CatalogCodec
         }
     }
 
-    static <T> List<T> readList(final DataInput in, final Reader<T> reader) throws IOException
+    public static <T> List<T> readList(final DataInput in, final Reader<T> reader) throws IOException
     {
         final List<T> values = new ArrayList<>();
         for (int remaining = in.readInt(); remaining > 0; remaining--)
@@ -386,7 +386,7 @@ final class CatalogCodec
         return values;
     }
 
-    static <K, V> void writeMap(
+    public static <K, V> void writeMap(
         final DataOutput out, final Map<K, V> map, final Writer<K> keys, final Writer<V> values) throws IOException
     {
         out.writeInt(map.size());
@@ -398,7 +398,7 @@ final class CatalogCodec
     }
 
     /** Replaces the contents of {@code map}. */
-    static <K, V> void readMap(
+    public static <K, V> void readMap(
         final DataInput in, final Map<K, V> map, final Reader<K> keys, final Reader<V> values) throws IOException
     {
         map.clear();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.catalog;
+package io.synod.client.catalog;
 
 import java.util.List;
 
@@ -11,7 +11,9 @@ import java.util.List;
  *     on the last page).
  * @param recovery {@link Recovery#NONE} unless the query has asked for it.
  */
-record Answer(
+public record Answer(
     Status status, long revision, String text, List<CatalogEntry> entries, List<Integer> ids, Recovery recovery)
 {
+    /** The text of the answer to a lookup, if the log's kind has a {@link io.synod.MachineKind#reader}. */
+    public static final String NEEDS_READER = "reader";
 }

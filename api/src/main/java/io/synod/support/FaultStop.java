@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.runtime;
+package io.synod.support;
 
 import java.util.function.BooleanSupplier;
 

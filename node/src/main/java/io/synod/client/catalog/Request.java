@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.catalog;
+package io.synod.client.catalog;
 
 import java.util.List;
 
@@ -7,7 +7,7 @@ import io.synod.LogOptions;
 import io.synod.transport.keys.Grants;
 
 /** A command or a query of the catalog. */
-sealed interface Request
+public sealed interface Request
 {
     /** Whether this query should wait for the catalog to change, instead of getting this answer. */
     default boolean isEarly(final Answer answer)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.catalog;
+package io.synod.client.catalog;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,20 +16,20 @@ import io.synod.protocol.MemberSet;
  *
  * @param inquiry {@link Inquiry#NONE} before the first inquiry, and after an order.
  */
-record Recovery(Inquiry inquiry, Order order)
+public record Recovery(Inquiry inquiry, Order order)
 {
-    static final Recovery NONE = new Recovery(Inquiry.NONE, Order.NONE);
+    public static final Recovery NONE = new Recovery(Inquiry.NONE, Order.NONE);
 
     /**
      * @param round  the revision at which the inquiry began.
      * @param epoch the epoch of the log's recorded membership at that time.
      * @param isOpen whether a running node has yet to respond.
      */
-    record Inquiry(long round, int epoch, boolean isOpen, List<ReplicaReport> findings)
+    public record Inquiry(long round, int epoch, boolean isOpen, List<ReplicaReport> findings)
     {
-        static final Inquiry NONE = new Inquiry(0, 0, false, List.of());
+        public static final Inquiry NONE = new Inquiry(0, 0, false, List.of());
 
-        long responders()
+        public long responders()
         {
             return findings.stream().mapToLong(finding -> MemberSet.of(finding.node()))
                 .reduce(MemberSet.EMPTY, (some, others) -> some | others);
@@ -41,25 +41,25 @@ record Recovery(Inquiry inquiry, Order order)
      * @param firstEpoch the first epoch of the continued log. Every replica with a lower epoch is obsolete.
      * @param failure why the survivor could not continue the log; empty if it has not failed.
      */
-    record Order(long token, int survivor, int firstEpoch, String failure)
+    public record Order(long token, int survivor, int firstEpoch, String failure)
     {
-        static final Order NONE = new Order(0, MemberSet.NOBODY, 0, "");
+        public static final Order NONE = new Order(0, MemberSet.NOBODY, 0, "");
     }
 
     /** Returns whether an order is in progress. It ends when the survivor reports that it has continued the log. */
-    boolean isPending(final CatalogEntry entry)
+    public boolean isPending(final CatalogEntry entry)
     {
         return entry.actual().epoch() < order.firstEpoch();
     }
 
     /** Returns whether a replica with this membership predates the order. */
-    boolean isObsolete(final LogMembership membership)
+    public boolean isObsolete(final LogMembership membership)
     {
         return membership.epoch() > 0 && membership.epoch() < order.firstEpoch();
     }
 
     /** Whether the inquiry found a majority of voters. Stopped replicas count: they vote again after a restart. */
-    boolean hasMajority(final CatalogEntry entry)
+    public boolean hasMajority(final CatalogEntry entry)
     {
         LogMembership newest = isPending(entry) ? LogMembership.NONE : entry.actual();
         long votes = MemberSet.EMPTY;
@@ -75,13 +75,13 @@ record Recovery(Inquiry inquiry, Order order)
         return 2 * MemberSet.size(votes & newest.voters()) > MemberSet.size(newest.voters());
     }
 
-    Recovery asked(final long round, final CatalogEntry entry)
+    public Recovery asked(final long round, final CatalogEntry entry)
     {
         return new Recovery(new Inquiry(round, entry.actual().epoch(), true, List.of()), order);
     }
 
     /** Returns this object if the update is repeated or out of date. */
-    Recovery with(final Update.OfRecovery update)
+    public Recovery with(final Update.OfRecovery update)
     {
         if (update instanceof Update.Respond respond && isOpenIn(respond.round()) &&
             !MemberSet.contains(inquiry.responders(), respond.finding().node()))
@@ -106,7 +106,7 @@ record Recovery(Inquiry inquiry, Order order)
      * Returns whether a recovery request is valid. It must refer to the last inquiry. That inquiry must have found that
      * the log has no majority, and that the requested survivor has a usable replica.
      */
-    boolean allows(final Request.Recover request, final CatalogEntry entry)
+    public boolean allows(final Request.Recover request, final CatalogEntry entry)
     {
         return !inquiry.isOpen() && inquiry.round() == request.round() && inquiry.epoch() == entry.actual().epoch() &&
             !hasMajority(entry) && inquiry.findings().stream()
@@ -118,7 +118,7 @@ record Recovery(Inquiry inquiry, Order order)
      * change only from the membership that the catalog has recorded. So an old replica is at most one epoch ahead of
      * the catalog, and cannot reach the order's epoch.
      */
-    Recovery ordered(final Request.Recover request, final CatalogEntry entry)
+    public Recovery ordered(final Request.Recover request, final CatalogEntry entry)
     {
         final int highest = inquiry.findings().stream().mapToInt(finding -> finding.membership().epoch())
             .reduce(Math.max(entry.actual().epoch(), order.firstEpoch()), Math::max);
@@ -130,7 +130,7 @@ record Recovery(Inquiry inquiry, Order order)
      * another knows to be decided, even if it followed a newer leader. Such a replica was still catching up, or is
      * damaged.
      */
-    LogSurvivors survivors(final CatalogEntry entry)
+    public LogSurvivors survivors(final CatalogEntry entry)
     {
         final long certain = inquiry.findings().stream().mapToLong(finding -> finding.contents().certainSequence())
             .reduce(0, Math::max);

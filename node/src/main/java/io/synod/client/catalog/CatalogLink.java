@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.catalog;
+package io.synod.client.catalog;
 
 import java.util.concurrent.CompletableFuture;
 
@@ -8,6 +8,11 @@ import io.synod.Consistency;
 /** A client's connection to the catalog's log. No method blocks. */
 public interface CatalogLink
 {
+    /** The id of the catalog's log. */
+    int ID = 1;
+    /** What the catalog's log is called in messages. No other log can have this name. */
+    String NAME = "(catalog)";
+
     /** As {@link io.synod.OrderedLog#submitAsync}. */
     CompletableFuture<byte[]> submit(byte[] command);
 

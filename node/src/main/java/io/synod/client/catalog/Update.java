@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.catalog;
+package io.synod.client.catalog;
 
 import io.synod.LogOptions;
 
 /** A node's report to the catalog. An update that is repeated or out of date does no harm. */
-sealed interface Update
+public sealed interface Update
 {
     /** A node reports its zone and its priority. */
     record Locate(int node, Site site) implements Update
@@ -35,7 +35,7 @@ sealed interface Update
     record Fail(int id, String cause) implements Update
     {
         /** The prefix of {@code cause} if a limit was reached. The stored update has no field for an error code. */
-        static final String LIMIT = "a full ";
+        public static final String LIMIT = "a full ";
 
         /** Whether a cause reports that a limit was reached. */
         static boolean isLimit(final String cause)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.catalog;
+package io.synod.client.catalog;
 
 import java.io.DataInput;
 import java.io.DataOutput;
@@ -9,7 +9,7 @@ import java.util.List;
 import io.synod.LogSurvivors.State;
 
 /** Encodes and decodes the requests, updates and records of a {@link Recovery}, for the {@link CatalogCodec}. */
-final class RecoveryCodec
+public final class RecoveryCodec
 {
     private static final int EXAMINE = 1;
     private static final int RECOVER = 2;
@@ -93,7 +93,7 @@ final class RecoveryCodec
         };
     }
 
-    static void write(final DataOutput out, final Recovery recovery) throws IOException
+    public static void write(final DataOutput out, final Recovery recovery) throws IOException
     {
         out.writeLong(recovery.inquiry().round());
         out.writeInt(recovery.inquiry().epoch());
@@ -105,7 +105,7 @@ final class RecoveryCodec
         out.writeUTF(recovery.order().failure());
     }
 
-    static Recovery read(final DataInput in) throws IOException
+    public static Recovery read(final DataInput in) throws IOException
     {
         return new Recovery(
             new Recovery.Inquiry(
@@ -134,6 +134,6 @@ final class RecoveryCodec
             throw new IOException("unknown state of a replica");
         }
         return new ReplicaReport(node, STATES.get(state), CatalogCodec.readMembership(in), in.readLong(),
-            new Salvage.Contents(in.readLong(), in.readLong(), in.readLong()), in.readUTF());
+            new ReplicaReport.Contents(in.readLong(), in.readLong(), in.readLong()), in.readUTF());
     }
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.catalog;
+package io.synod.client.catalog;
 
 import java.util.Map;
 import java.util.TreeMap;
@@ -12,14 +12,14 @@ import io.synod.spi.ReservedProperties;
  * because replicas create their state machines at different times, and must all use the same options. This rule must
  * never change, because the catalog applies it again when it replays stored commands.
  */
-final class Alterations
+public final class Alterations
 {
     private Alterations()
     {
     }
 
     /** Returns why a change is not allowed; null if it is allowed. */
-    static String refusalOf(final LogOptions before, final LogOptions after)
+    public static String refusalOf(final LogOptions before, final LogOptions after)
     {
         if (!before.machine().equals(after.machine()))
         {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.catalog;
+package io.synod.client.catalog;
 
 import java.util.Objects;
 
@@ -28,7 +28,7 @@ public final class LogNames
     }
 
     /** Shortens a text, and replaces the characters that could control a terminal. */
-    static String printable(final String text, final int maxLength)
+    public static String printable(final String text, final int maxLength)
     {
         final String shown = text.length() > maxLength ? text.substring(0, maxLength) + "..." : text;
         return shown.replaceAll("[^ -~]", "?");

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.catalog;
+package io.synod.client.catalog;
 
 /** The outcome of a request to the catalog. The ordinal is the wire encoding. */
-enum Status
+public enum Status
 {
     OK,
     EXISTS,

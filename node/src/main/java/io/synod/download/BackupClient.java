@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.client.backup;
+package io.synod.download;
 
 import java.io.IOException;
 import java.util.function.BooleanSupplier;

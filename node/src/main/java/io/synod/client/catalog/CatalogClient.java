@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.catalog;
+package io.synod.client.catalog;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -118,7 +118,7 @@ public final class CatalogClient
     public CompletableFuture<Found> lookUp(final String name)
     {
         return await(new Request.Find(LogNames.check(name), true), name,
-            answer -> new Found(answer.entries().get(0), CatalogMachine.NEEDS_READER.equals(answer.text())));
+            answer -> new Found(answer.entries().get(0), Answer.NEEDS_READER.equals(answer.text())));
     }
 
     /**

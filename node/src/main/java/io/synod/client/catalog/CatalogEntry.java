@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.catalog;
+package io.synod.client.catalog;
 
 import java.util.List;
 import java.util.stream.IntStream;
@@ -34,7 +34,7 @@ public record CatalogEntry(
      * Returns whether the log is still being created, which lasts until its first leader reports its membership. No
      * client learns the id before then, so the log has no commands.
      */
-    boolean isCreating()
+    public boolean isCreating()
     {
         return actual.epoch() == 0;
     }
