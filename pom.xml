@@ -46,6 +46,7 @@
         <module>log-store</module>
         <module>transport-aeron</module>
         <module>transport-aeron/relocated</module>
+        <module>client</module>
         <module>node</module>
         <module>testing/simulator</module>
         <module>libraries/state-machines</module>
@@ -195,6 +196,11 @@
                 <artifactId>synod-paxos-core</artifactId>
                 <version>${project.version}</version>
                 <type>test-jar</type>
+            </dependency>
+            <dependency>
+                <groupId>io.synod</groupId>
+                <artifactId>synod-client</artifactId>
+                <version>${project.version}</version>
             </dependency>
             <dependency>
                 <groupId>io.synod</groupId>

@@ -41,6 +41,10 @@
         </dependency>
         <dependency>
             <groupId>io.synod</groupId>
+            <artifactId>synod-client</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.synod</groupId>
             <artifactId>synod-paxos-core</artifactId>
             <type>test-jar</type>
             <scope>test</scope>
@@ -48,11 +52,6 @@
         <dependency>
             <groupId>io.synod</groupId>
             <artifactId>synod-testkit</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>org.openjdk.jcstress</groupId>
-            <artifactId>jcstress-core</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>
@@ -95,18 +94,6 @@
                         </configuration>
                     </execution>
                 </executions>
-            </plugin>
-            <plugin>
-                <artifactId>maven-compiler-plugin</artifactId>
-                <configuration>
-                    <annotationProcessorPaths combine.children="append">
-                        <path>
-                            <groupId>org.openjdk.jcstress</groupId>
-                            <artifactId>jcstress-core</artifactId>
-                            <version>${jcstress.version}</version>
-                        </path>
-                    </annotationProcessorPaths>
-                </configuration>
             </plugin>
             <plugin>
                 <artifactId>maven-surefire-plugin</artifactId>

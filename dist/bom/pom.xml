@@ -57,6 +57,11 @@
             </dependency>
             <dependency>
                 <groupId>io.synod</groupId>
+                <artifactId>synod-client</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.synod</groupId>
                 <artifactId>synod-node</artifactId>
                 <version>${project.version}</version>
             </dependency>

@@ -2,10 +2,9 @@
 /** Embedded members and remote clients. */
 module io.synod.node
 {
+    requires transitive io.synod.client;
     requires transitive io.synod.journal;
     requires transitive io.synod.transport;
-    // For synod-transport-relocated, an automatic module that cannot require it.
-    requires io.synod.codecs;
     requires jdk.httpserver;
     requires static jdk.jfr;
 
@@ -14,13 +13,9 @@ module io.synod.node
 
     exports io.synod.applier to io.synod.simulator;
     exports io.synod.catalog to io.synod.simulator, io.synod.tools;
-    exports io.synod.client to io.synod.simulator, io.synod.tools;
-    exports io.synod.client.aeron to io.synod.tools;
-    exports io.synod.client.backup to io.synod.tools;
-    exports io.synod.client.logs to io.synod.tools;
     exports io.synod.clock to io.synod.simulator;
+    exports io.synod.download to io.synod.tools;
     exports io.synod.environment to io.synod.simulator;
-    exports io.synod.handle to io.synod.simulator, io.synod.tools;
     exports io.synod.http to io.synod.tools, io.synod.zookeeper;
     exports io.synod.logs to io.synod.simulator, io.synod.tools;
     exports io.synod.logs.agent to io.synod.simulator;

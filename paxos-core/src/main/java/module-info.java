@@ -9,6 +9,6 @@ module io.synod.core
     exports io.synod.port to io.synod.journal, io.synod.node, io.synod.simulator, io.synod.transport;
     exports io.synod.quorum to io.synod.node, io.synod.simulator, io.synod.transport;
     exports io.synod.replica to io.synod.node, io.synod.simulator;
-    exports io.synod.role to io.synod.journal, io.synod.kafka, io.synod.node, io.synod.simulator;
-    exports io.synod.session to io.synod.node, io.synod.simulator, io.synod.transport;
+    exports io.synod.role to io.synod.client, io.synod.journal, io.synod.kafka, io.synod.node, io.synod.simulator;
+    exports io.synod.session to io.synod.client, io.synod.node, io.synod.simulator, io.synod.transport;
 }

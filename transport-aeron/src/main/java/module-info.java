@@ -11,7 +11,8 @@ module io.synod.transport
     exports io.synod.transport.client;
 
     exports io.synod.transport to io.synod.node, io.synod.simulator, io.synod.tools;
-    exports io.synod.transport.driver to io.synod.node, io.synod.simulator;
-    exports io.synod.transport.keys to io.synod.node, io.synod.simulator, io.synod.tools, io.synod.zookeeper;
-    exports io.synod.transport.upgrade to io.synod.node;
+    exports io.synod.transport.driver to io.synod.client, io.synod.node, io.synod.simulator;
+    exports io.synod.transport.keys to io.synod.client, io.synod.node, io.synod.simulator, io.synod.tools,
+        io.synod.zookeeper;
+    exports io.synod.transport.upgrade to io.synod.client, io.synod.node;
 }

@@ -11,7 +11,7 @@ final class FolderRules
 {
     /** A folder may import only those before it. */
     private static final List<String> ORDER = List.of("api", "codecs", "paxos-core", "log-store", "transport-aeron",
-        "node", "libraries", "integrations", "tools", "gateways", "testing", "jmh-bench");
+        "client", "node", "libraries", "integrations", "tools", "gateways", "testing", "jmh-bench");
 
     private FolderRules()
     {

@@ -23,7 +23,7 @@ final class LayerRules
         ".*/io/synod/node/(SynodClient|FutureLog|NamedLog|ClusterAdmin|Admin\\w+|PendingChange)\\.java");
     private static final Set<String> SERVER_MODULES = Set.of("node", "log-store");
     private static final Set<String> LOG =
-        Set.of("api", "codecs", "paxos-core", "log-store", "transport-aeron", "node");
+        Set.of("api", "codecs", "paxos-core", "log-store", "transport-aeron", "client", "node");
     private static final Pattern ABOVE_LOG = Pattern.compile("(libraries|gateways|integrations)/.+");
     private static final String SPI = "io.synod.spi";
     private static final Set<String> SPI_PACKAGES =

@@ -27,7 +27,7 @@ record Mutant(String name, String rule, List<Edit> edits)
 
     private static final List<String> MODULES = List.of("api", "paxos-core", "node", "libraries/state-machines",
         "libraries/partitions", "gateways/zookeeper", "gateways/kafka", "transport-aeron", "tools", "log-store",
-        "libraries/services");
+        "libraries/services", "client");
 
     /** A replacement of text in a file, whose path is relative to {@code io/synod} in its module. */
     record Edit(String source, String original, String replacement)
