@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 final class EnvironmentRules
 {
     private static final Pattern COVERED = Pattern.compile(
-        "node/src/main/java/io/synod/(member/.*|logs/.*|catalog/.*|clock/.*|" +
+        "(client|node)/src/main/java/io/synod/(member/.*|logs/.*|(client/)?catalog/.*|clock/.*|" +
         "process/(DutyCycle|GateWatch|NodeCore|NodeStorage)\\.java)");
     /** These watch real threads, block the caller's thread, or read the state of the operating system. */
     private static final Set<String> EXEMPT =

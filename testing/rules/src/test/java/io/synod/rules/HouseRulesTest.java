@@ -177,8 +177,8 @@ class HouseRulesTest
     void catchesClientCodeThatUsesServerCode()
     {
         final List<Finding> findings = LayerRules.check(List.of(
-            inModule("node", "member", ""), inModule("node", "handle", ""), inModule("log-store", "journal", ""),
-            inModule("node", "client.logs", "import io.synod.member.Member; import io.synod.handle.Handle;"),
+            inModule("node", "member", ""), inModule("client", "handle", ""), inModule("log-store", "journal", ""),
+            inModule("client", "client.logs", "import io.synod.member.Member; import io.synod.handle.Handle;"),
             inModule("node", "catalog", "import io.synod.journal.Journal;"),
             inModule("node", "logs", "import io.synod.member.Member; import io.synod.catalog.Catalog;")));
         assertEquals(List.of("client code uses io.synod.member", "client code uses io.synod.journal"),

@@ -15,9 +15,8 @@ import java.util.stream.Collectors;
 final class LayerRules
 {
     /** The packages of {@code node} that a client may use. Its other packages are server code. */
-    private static final Pattern CLIENT_PACKAGES = Pattern.compile(
-        "io\\.synod\\.(client(\\.(aeron|futures|logs|sharing))?" +
-        "|catalog|diagnosis|handle|oldformats|options|runtime|upgrade)");
+    private static final Pattern CLIENT_PACKAGES =
+        Pattern.compile("io\\.synod\\.(catalog|diagnosis|oldformats|options|runtime|upgrade)");
     /** The client code in {@code io.synod.node}, which also has the classes that start a member. */
     private static final Pattern CLIENT_FILES = Pattern.compile(
         ".*/io/synod/node/(SynodClient|FutureLog|NamedLog|ClusterAdmin|Admin\\w+|PendingChange)\\.java");
@@ -127,7 +126,8 @@ final class LayerRules
 
     private static boolean isClient(final SourceFile file)
     {
-        return CLIENT_PACKAGES.matcher(file.packageName()).matches() || CLIENT_FILES.matcher(file.path()).matches();
+        return "client".equals(file.module()) || CLIENT_PACKAGES.matcher(file.packageName()).matches() ||
+            CLIENT_FILES.matcher(file.path()).matches();
     }
 
     private static boolean isServer(final String name, final String module)
