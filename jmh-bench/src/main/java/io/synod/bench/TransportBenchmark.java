@@ -72,7 +72,6 @@ public class TransportBenchmark extends AverageTimeBenchmark
             try
             {
                 final TransportDriver driver = TransportDriver.launch(config, Throwable::printStackTrace);
-                driver.busy(true);
                 final ListenAddress own = ListenAddress.of(members.address(memberId), "");
                 return new Endpoint(driver, new PeerChannels(driver, config, members, own));
             }

@@ -28,10 +28,15 @@ record AeronTransport(TransportDriver driver, PeerChannels peers, ClientIngress 
     }
 
     @Override
-    public int doWork(final boolean isBusy)
+    public int receive()
     {
-        driver.busy(isBusy);
-        return driver.doWork();
+        return driver.receive();
+    }
+
+    @Override
+    public int send()
+    {
+        return driver.send();
     }
 
     @Override

@@ -23,8 +23,8 @@ import io.synod.transport.aeron.FrameHandler;
 import io.synod.transport.aeron.PeerLinks;
 
 /**
- * The replica thread's loop. Each step runs the media driver, passes the frames from peers and clients to their logs,
- * and runs the replicas.
+ * The replica thread's loop. Each step receives, passes the frames from peers and clients to their logs, runs the
+ * replicas, and sends what they have offered.
  */
 public final class DutyCycle implements Agent
 {
@@ -118,16 +118,18 @@ public final class DutyCycle implements Agent
     {
         steps.setRelease(steps.getPlain() + 1);
         final long nowNs = time.nanoTime();
-        final int moved = driver.doWork(isBusy());
+        int moved = driver.receive();
         final int workCount = runReplicas(nowNs);
+        moved += driver.send();
         // If nothing is left to do but the fsync, as with a single command in flight, do it on this thread. That saves
         // the handover to the syncer's thread.
         final boolean isIdle = workCount == peerFragments && (moved == 0 || moved < MANY_BYTES && !isBusy());
         final int forced = main.force(isIdle);
         if (forced > 0)
         {
-            // Queue the vote that was waiting for the fsync, so that the media driver sends it in its next iteration.
+            // Send the vote that was waiting for the fsync.
             runReplicas(time.nanoTime());
+            moved += driver.send();
         }
         isActive = (named != null && named.takeActive()) || main.isActive() || moved >= TRANSFER_BYTES;
         final int allWork = moved + workCount + forced;
@@ -163,11 +165,7 @@ public final class DutyCycle implements Agent
             main.undecidedSlots(), named == null ? 0 : Math.min(BatchDelay.ENOUGH_UNDER_WAY, named.undecidedSlots()));
     }
 
-    /**
-     * Whether a leader has entries in flight, or many logs have work. While this is true, each step runs the media
-     * driver until it is out of work. With only one datagram per step, frames would queue up for so long that every
-     * election would time out.
-     */
+    /** Whether a leader has entries in flight, or many logs have work. */
     private boolean isBusy()
     {
         return undecidedSlots() >= BatchDelay.BUSY || named != null && named.isCrowded();

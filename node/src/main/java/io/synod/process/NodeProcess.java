@@ -150,6 +150,7 @@ public final class NodeProcess implements AutoCloseable
         scan = new DiskScan(config.scan(), memberId, member, manager, errorLog::record);
         observer = newObserver(servesNetwork);
         observer.onTick(core::tick);
+        observer.onTick(() -> member.metrics().set(Metric.DUTY_CYCLES, cycle.steps()));
         observer.onTick(() ->
             streams.clients.allowMembers(manager == null ? 0 : MemberSet.size(member.metrics().get(Metric.MEMBERS))));
         observer.onTick(() -> member.metrics().alarms()

@@ -11,6 +11,9 @@ public interface NodeTransport
 
     ClientStreams clients();
 
-    /** Sends and receives, on the replica thread. Returns the amount of work, which is about the bytes moved. */
-    int doWork(boolean isBusy);
+    /** Receives, at the start of the replica thread's step. Returns the bytes received. */
+    int receive();
+
+    /** Sends what the step has offered. Returns the amount of work, which is about the bytes sent. */
+    int send();
 }

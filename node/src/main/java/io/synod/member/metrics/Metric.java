@@ -67,7 +67,8 @@ public enum Metric
         Unit.DURATION),
     LOG_TIME_LEAD("logTimeLead: How far the replicated time of any of its logs is ahead of the majority's clocks.",
         Unit.DURATION),
-    LATE_DATAGRAMS("lateDatagrams: Authentic datagrams dropped as too old to be checked for a replay.", Unit.TOTAL);
+    LATE_DATAGRAMS("lateDatagrams: Authentic datagrams dropped as too old to be checked for a replay.", Unit.TOTAL),
+    DUTY_CYCLES("dutyCycles: Iterations of the replica thread's loop.", Unit.TOTAL);
 
     /** A metric's unit, with its suffix by Prometheus conventions. */
     public enum Unit

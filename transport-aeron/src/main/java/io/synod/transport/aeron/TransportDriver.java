@@ -17,6 +17,7 @@ import io.synod.annotation.Internal;
 import io.synod.protocol.ConfigException;
 import io.synod.transport.driver.BurstSender;
 import io.synod.transport.driver.DriverContexts;
+import io.synod.transport.driver.DriverCycle;
 import io.synod.transport.driver.DriverSettings;
 import io.synod.transport.driver.EmbeddedDriver;
 import io.synod.transport.driver.RouteSockets;
@@ -39,16 +40,8 @@ public final class TransportDriver implements AutoCloseable
     private static final String NO_SPACE = "transport.driverDirectory has no space for another stream, so a client " +
         "or peer cannot be reached: free some space, or allow fewer clients (maxConnections)";
 
-    /**
-     * The driver is run again at once if it has sent or received this many bytes. A single small command stays below
-     * this value, and a full datagram exceeds it.
-     */
-    private static final int MANY_BYTES = 1024;
-    private static final int MAX_INVOCATIONS = 8;
-    /** If the driver has work in this many duty cycles in a row, it has a backlog, and is run as for a busy thread. */
-    private static final int BACKLOG_CYCLES = 8;
     /** The most events that the client takes per duty cycle. One command of the driver can cause several. */
-    private static final int MAX_EVENTS = 4 * MAX_INVOCATIONS;
+    private static final int MAX_EVENTS = 32;
 
     /** A media driver writes a heartbeat each second, but its thread may be late. */
     private static final long HEARTBEAT_TIMEOUT_MS = 3_000;
@@ -56,8 +49,8 @@ public final class TransportDriver implements AutoCloseable
     private final DriverDirectory directory;
     private final EmbeddedDriver mediaDriver;
     private final ProbeResponder probes;
-    /** Null without UDP offload, or if the driver runs elsewhere. */
-    private final BurstSender bursts;
+    /** Null if the driver runs on another thread than the caller of {@link #doWork}. */
+    private final DriverCycle cycle;
     /** Restores the driver's directory if it is deleted. Null for an external driver, or on an unsupported system. */
     private DriverFilesKeeper files;
     /** Null if there are no keys. */
@@ -75,8 +68,6 @@ public final class TransportDriver implements AutoCloseable
     private final InvokedAgent driverAgent;
     private final Aeron aeron;
     private final InvokedAgent clientAgent;
-    private boolean isThreadBusy;
-    private int busyCycles;
     private boolean isClosed;
     /** Whether the Aeron client had an error. Only running it once more shows whether the error has closed it. */
     private boolean hasFailed;
@@ -90,7 +81,7 @@ public final class TransportDriver implements AutoCloseable
         final RunningClock clock,
         final ErrorHandler errorHandler)
     {
-        this.bursts = helpers.bursts();
+        this.cycle = helpers.cycle();
         this.sealed = helpers.sealed();
         this.routes = helpers.routes();
         this.sleeper = sleeper;
@@ -111,6 +102,10 @@ public final class TransportDriver implements AutoCloseable
         aeron = Aeron.connect(
             DriverContexts.client(directory.driver, driverInvoker, mediaDriver != null, clock, clientErrors));
         clientAgent = new InvokedAgent(aeron.conductorAgentInvoker(), clientErrors);
+        if (cycle != null)
+        {
+            mediaDriver.runBy(cycle, driverAgent::step, aeron);
+        }
     }
 
     /**
@@ -143,8 +138,9 @@ public final class TransportDriver implements AutoCloseable
         try
         {
             sleeper = config.driverMode() == DriverMode.INVOKER ? new SocketSleeper() : null;
-            final SocketHelpers helpers =
-                new SocketHelpers(sleeper, probes, sealed, routes, BurstSender.ifAvailable(errors));
+            final BurstSender bursts = BurstSender.ifAvailable(errors);
+            final SocketHelpers helpers = new SocketHelpers(
+                sleeper, probes, sealed, routes, bursts, sleeper == null ? null : new DriverCycle(bursts, errors));
             mediaDriver = EmbeddedDriver.launch(settingsOf(config, directory), clock, errors, helpers);
             directory.restrict();
             if (sleeper != null && config.driverDirectory().isEmpty())
@@ -201,7 +197,7 @@ public final class TransportDriver implements AutoCloseable
         try
         {
             final ProbeResponder probes = new ProbeResponder();
-            final SocketHelpers helpers = new SocketHelpers(null, probes, null, new RouteSockets(), null);
+            final SocketHelpers helpers = new SocketHelpers(null, probes, null, new RouteSockets(), null, null);
             return new TransportDriver(
                 DriverDirectory.existing(directory), null, helpers, null, probes, clock, errorHandler);
         }
@@ -224,21 +220,49 @@ public final class TransportDriver implements AutoCloseable
      */
     public int doWork()
     {
-        return drive() + workForClient();
+        return receive() + send();
+    }
+
+    /** The first half of {@link #doWork}, for a loop that answers what it receives. Returns the bytes received. */
+    public int receive()
+    {
+        if (cycle == null || !driverAgent.invoker().isRunning())
+        {
+            return 0;
+        }
+        sleeper.listen();
+        final int bytes = cycle.receive();
+        if (bytes > 0)
+        {
+            // This thread will not sleep now, so other threads need not wake it.
+            sleeper.cancel();
+        }
+        return bytes;
+    }
+
+    /** The second half of {@link #doWork}: sends the frames that have been offered, and does everything else. */
+    public int send()
+    {
+        return sendOffered() + workForClient();
+    }
+
+    private int sendOffered()
+    {
+        return cycle == null || !driverAgent.invoker().isRunning() ? 0 : cycle.send();
     }
 
     /**
-     * The first half of {@link #doWork}: sends and receives if the driver runs on this thread. Other threads may offer
+     * Like {@link #doWork}, but does not handle the driver's events. Other threads may offer
      * frames meanwhile, as long as each publication has one user at a time.
      */
     public int drive()
     {
-        return driverAgent == null ? 0 : driveRepeatedly();
+        return receive() + sendOffered();
     }
 
     /**
-     * The second half of {@link #doWork}: handles the driver's events. It closes all streams if the driver has dropped
-     * this client, so no other thread may use a stream during this call.
+     * Handles the driver's events. It closes all streams if the driver has dropped this client, so no other thread may
+     * use a stream during this call.
      */
     public int workForClient()
     {
@@ -268,44 +292,6 @@ public final class TransportDriver implements AutoCloseable
             events++;
         }
         return events;
-    }
-
-    /**
-     * Sets whether this thread is busy, for later calls of {@link #doWork()}. A busy thread keeps running the driver
-     * while the driver moves any bytes, so that everything that has arrived is handled in one batch. Otherwise the
-     * driver is rerun only while it moves many bytes.
-     */
-    public void busy(final boolean isBusy)
-    {
-        isThreadBusy = isBusy;
-    }
-
-    /**
-     * Runs the driver repeatedly while it moves enough bytes, because a single run handles only one datagram per socket
-     * or stream if the datagrams are small. Commands that are received together are also processed together, which
-     * saves system calls.
-     */
-    private int driveRepeatedly()
-    {
-        final int leastBytes = isThreadBusy || busyCycles == BACKLOG_CYCLES ? 1 : MANY_BYTES;
-        int work = 0;
-        int moved = leastBytes;
-        for (int i = 0; i < MAX_INVOCATIONS && moved >= leastBytes; i++)
-        {
-            if (sleeper != null)
-            {
-                sleeper.listen();
-            }
-            moved = driverAgent.step() + (bursts == null || !driverAgent.invoker().isRunning() ? 0 : bursts.doWork());
-            work += moved;
-            if (sleeper != null && moved > 0)
-            {
-                // This thread will not sleep now, so the next listen() must check the sockets itself.
-                sleeper.cancel();
-            }
-        }
-        busyCycles = moved == 0 ? 0 : Math.min(BACKLOG_CYCLES, busyCycles + 1);
-        return work;
     }
 
     /**

@@ -29,8 +29,13 @@ final class AeronSetters
     {
         if (!trySet(context, name, type, value))
         {
-            throw new IllegalStateException("cannot call " + context.getClass().getName() + "." + name +
-                ": use a version of Aeron that Synod supports, and do not shrink or obfuscate its classes");
+            throw cannotCall(context.getClass(), name);
         }
+    }
+
+    static IllegalStateException cannotCall(final Class<?> type, final String name)
+    {
+        return new IllegalStateException("cannot call " + type.getName() + "." + name +
+            ": use a version of Aeron that Synod supports, and do not shrink or obfuscate its classes");
     }
 }

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.driver;
 
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -25,9 +22,6 @@ public final class BurstSender
     /** The limit per stream and cycle, so that other streams and the member's other work are not starved. */
     private static final int MAX_BYTES = 256 << 10;
 
-    /** {@code NetworkPublication.send}; null in a version of Aeron that does not have it. */
-    private static final MethodHandle SEND_NEXT = findSendNext();
-
     private final Burst burst = new Burst();
     private final List<SendEndpoint> endpoints = new ArrayList<>();
     private final List<StreamFlow> flows = new ArrayList<>();
@@ -45,20 +39,7 @@ public final class BurstSender
     /** Returns a new sender, or null if UDP segmentation offload is not available. */
     public static BurstSender ifAvailable(final ErrorHandler errorHandler)
     {
-        return SEND_NEXT != null && UdpOffload.isAvailable() ? new BurstSender(errorHandler) : null;
-    }
-
-    private static MethodHandle findSendNext()
-    {
-        try
-        {
-            return MethodHandles.privateLookupIn(NetworkPublication.class, MethodHandles.lookup())
-                .findVirtual(NetworkPublication.class, "send", MethodType.methodType(int.class, long.class));
-        }
-        catch (final ReflectiveOperationException ex)
-        {
-            return null;
-        }
+        return UdpOffload.isAvailable() ? new BurstSender(errorHandler) : null;
     }
 
     /** Defers a stream's sending to the end of this cycle. Returns false if the caller must send the datagram now. */
@@ -145,7 +126,7 @@ public final class BurstSender
             int sent;
             do
             {
-                sent = (int)SEND_NEXT.invokeExact(publication, nowNs);
+                sent = Publications.sendNext(publication, nowNs);
                 bytes += sent;
             }
             while (sent > 0 && bytes < MAX_BYTES);

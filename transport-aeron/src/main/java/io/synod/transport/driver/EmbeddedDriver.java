@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.driver;
 
+import java.util.function.IntSupplier;
+
+import io.aeron.Aeron;
 import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.reports.LossReportUtil;
@@ -42,6 +45,12 @@ public final class EmbeddedDriver implements AutoCloseable
     public AgentInvoker invoker()
     {
         return driver.sharedAgentInvoker();
+    }
+
+    /** Lets a cycle run this driver. See {@link DriverCycle#start} for the other arguments. */
+    public void runBy(final DriverCycle cycle, final IntSupplier fullCycle, final Aeron client)
+    {
+        cycle.start(driver.context(), fullCycle, client.context().toDriverBuffer());
     }
 
     /** Saves memory. Call this right after the launch, and only if no other thread or process uses the driver yet. */

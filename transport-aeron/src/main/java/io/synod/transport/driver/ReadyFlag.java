@@ -5,10 +5,27 @@ package io.synod.transport.driver;
 public final class ReadyFlag
 {
     private boolean isReady = true;
+    /** Null unless only a full cycle reads the socket. */
+    private DriverCycle cycle;
+
+    /** Makes each datagram request a full cycle. */
+    void leaveTo(final DriverCycle newCycle)
+    {
+        cycle = newCycle;
+    }
 
     public void setReady()
     {
         isReady = true;
+        if (cycle != null)
+        {
+            cycle.requestFullCycle();
+        }
+    }
+
+    boolean isReady()
+    {
+        return isReady;
     }
 
     public boolean takeReady()

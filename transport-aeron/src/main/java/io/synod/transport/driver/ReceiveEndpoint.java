@@ -27,21 +27,16 @@ import io.synod.transport.keys.Session;
  * datagram is waiting. This class also handles datagrams that are not for Aeron: it answers probes, and
  * forwards the datagrams of {@link ReturnRoute}s.
  * <p>
- * Aeron's poller would read only one datagram per cycle. So {@link #receive} handles all datagrams itself, and keeps
- * reading as long as the datagrams are large.
+ * Aeron's poller would read only one datagram per cycle. So {@link #read} handles all datagrams itself, until the
+ * socket is empty. Commands that are received together are also processed together, which saves system calls.
  * <p>
  * A datagram that fails the checks of {@link AeronFrames} or {@link ReceivedStream} is dropped. It counts as one of
  * Aeron's invalid packets, unless it could be an ordinary duplicate.
  */
 public class ReceiveEndpoint extends ReceiveChannelEndpoint
 {
-    /**
-     * After a read of this many bytes, more datagrams are probably waiting, so the socket is read again. After a
-     * shorter read, that would only add latency.
-     */
+    /** A shorter read takes too little time to measure how fast this process reads. */
     private static final int LONG_READ = 1024;
-    /** If this many cycles in a row find a datagram, there is a backlog, so reading continues after a short read. */
-    private static final int BACKLOG_CYCLES = 8;
 
     /** The most bytes read per cycle, so that the member's other work is not starved. */
     private static final int MAX_BYTES = 256 << 10;
@@ -78,7 +73,8 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
     private Session session;
     /** Whether one read may return several datagrams. */
     private boolean isCoalescing;
-    private int busyCycles;
+    /** The sender of the first datagram of the latest {@link #read}; null if there was none. */
+    private InetSocketAddress first;
 
     /** Creates an endpoint without opening its socket. */
     public ReceiveEndpoint(
@@ -110,7 +106,11 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
     {
         super.openDatagramChannel(statusIndicator);
         isCoalescing = helpers.bursts() != null && UdpOffload.tryCoalesce(receiveDatagramChannel);
-        readyFlag = helpers.sleeper() == null ? null : helpers.sleeper().register(receiveDatagramChannel);
+        if (helpers.sleeper() != null)
+        {
+            readyFlag = helpers.sleeper().register(receiveDatagramChannel);
+            helpers.cycle().add(this);
+        }
         helpers.probes().listen(receiveDatagramChannel);
         helpers.routes().listen(receiveDatagramChannel);
     }
@@ -119,27 +119,44 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
     @Override
     public InetSocketAddress receive(final ByteBuffer buffer)
     {
-        final InetSocketAddress first = readyFlag == null || readyFlag.takeReady() ? super.receive(buffer) : null;
-        busyCycles = first == null ? 0 : Math.min(BACKLOG_CYCLES, busyCycles + 1);
-        final int leastLength = busyCycles == BACKLOG_CYCLES ? 0 : LONG_READ;
+        final int bytes = read(buffer);
+        buffer.clear().position(Math.min(bytes, buffer.capacity()));
+        return first;
+    }
+
+    /** Whether a datagram may be waiting. Only for a socket that has a {@link SocketWatcher}. */
+    final boolean isReady()
+    {
+        return readyFlag.isReady();
+    }
+
+    /** Handles the waiting datagrams, and returns their total length. */
+    final int read(final ByteBuffer buffer)
+    {
+        first = readyFlag == null || readyFlag.takeReady() ? super.receive(buffer) : null;
         final boolean isTimed = first != null && hasClientStreams;
         final long startNs = isTimed ? exactClock.nanoTime() : 0;
         int reads = 0;
         int bytes = 0;
+        boolean isAtLimit = false;
         InetSocketAddress source = first;
         while (source != null)
         {
             final int length = buffer.position();
             bytes += length;
             onRead(buffer, length, source);
-            source = length >= leastLength && bytes < MAX_BYTES && ++reads < MAX_READS ? super.receive(buffer) : null;
+            isAtLimit = bytes >= MAX_BYTES || ++reads >= MAX_READS;
+            source = isAtLimit ? null : super.receive(buffer);
+        }
+        if (isAtLimit && readyFlag != null)
+        {
+            readyFlag.setReady();
         }
         if (isTimed && bytes >= LONG_READ)
         {
             readBudget.onRead(bytes, exactClock.nanoTime() - startNs);
         }
-        buffer.clear().position(Math.min(bytes, buffer.capacity()));
-        return first;
+        return bytes;
     }
 
     /** Returns false so that Aeron's poller skips the datagram, which {@link #receive} has already handled. */
@@ -338,6 +355,7 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
         final InetSocketAddress source,
         final int transportIndex)
     {
+        requestFullCycle();
         final boolean isAdmitted = sealed == null || sealed.admit(session, header.streamId(), header.sessionId());
         if (isAdmitted && counted(streams.onSetup(
             header.streamId(), header.sessionId(), header.initialTermId(), header.termLength(), clock.nanoTime())))
@@ -383,6 +401,12 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
         final int transportIndex)
     {
         final ReceivedStream stream = streams.find(header.streamId(), header.sessionId());
+        final int termBytes = AeronFrames.termBytes(buffer, length);
+        if (stream == null || termBytes == 0)
+        {
+            // The stream may be new, or a heartbeat may end it.
+            requestFullCycle();
+        }
         if (stream == null)
         {
             // Aeron has no buffers (image) for this stream yet, and only asks the sender for a setup frame.
@@ -400,7 +424,6 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
         }
         final int termId = header.termId();
         final int termOffset = header.termOffset();
-        final int termBytes = AeronFrames.termBytes(buffer, length);
         if (!counted(stream.fits(termOffset, termBytes)) ||
             termBytes > 0 && !stream.isNew(termId, termOffset, termBytes))
         {
@@ -422,7 +445,20 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
                 stream.feedback.onStored(naks);
             }
         }
+        if (helpers.cycle() != null && stream.position(termId, termOffset) > stream.completePosition())
+        {
+            // Something before this datagram is missing, and Aeron takes several cycles to send a NAK.
+            helpers.cycle().requestFullCycles();
+        }
         return received;
+    }
+
+    private void requestFullCycle()
+    {
+        if (helpers.cycle() != null)
+        {
+            helpers.cycle().requestFullCycle();
+        }
     }
 
     @Override
@@ -431,6 +467,7 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
         super.close();
         if (helpers.sleeper() != null)
         {
+            helpers.cycle().remove(this);
             helpers.sleeper().forgetClosed();
         }
     }

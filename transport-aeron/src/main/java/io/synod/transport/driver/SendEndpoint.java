@@ -70,6 +70,8 @@ public class SendEndpoint extends SendChannelEndpoint
     private final List<PathFlow> pathsWithFeedback = new ArrayList<>(1);
     /** Null if the driver has dedicated threads, which datagrams do not wake. */
     private SocketWatcher sleeper;
+    /** Null if {@link #sleeper} is. */
+    private DriverCycle cycle;
     /** The socket's readiness flag; null if there is no sleeper to set it. */
     private ReadyFlag readyFlag;
     /** Encrypts and decrypts datagrams; null if the cluster has no key file. */
@@ -111,6 +113,7 @@ public class SendEndpoint extends SendChannelEndpoint
         }
         budget = newBudget;
         sleeper = helpers.sleeper();
+        cycle = helpers.cycle();
         sealed = helpers.sealed();
     }
 
@@ -128,12 +131,20 @@ public class SendEndpoint extends SendChannelEndpoint
         flow.path.streams.add(flow);
         StreamFlows.add(directory, key, flow);
         super.registerForSend(publication);
+        if (cycle != null)
+        {
+            cycle.add(publication);
+        }
     }
 
     @Override
     public void unregisterForSend(final NetworkPublication publication)
     {
         super.unregisterForSend(publication);
+        if (cycle != null)
+        {
+            cycle.remove(publication);
+        }
         final long key = SealedSockets.key(publication.streamId(), publication.sessionId());
         final StreamFlow flow = streams.remove(key);
         if (flow != null)
@@ -157,6 +168,7 @@ public class SendEndpoint extends SendChannelEndpoint
         if (sleeper != null)
         {
             readyFlag = sleeper.register(receiveDatagramChannel);
+            readyFlag.leaveTo(cycle);
         }
     }
 

@@ -6,6 +6,7 @@
  * <pre>
  *   EmbeddedDriver --- DriverContexts, BackgroundWork: all options
  *        |
+ *        +--- DriverCycle                                              runs a driver that has no threads
  *        +--- SendEndpoint ----- StreamFlow, PathFlow, BurstSender     congestion control, retransmission, UDP offload
  *        +--- ReceiveEndpoint -- ReceivedStream, ReceiverFeedback      validation, NAKs, windows
  *        |       both: SealedSockets, RouteSockets                     encryption, return routes

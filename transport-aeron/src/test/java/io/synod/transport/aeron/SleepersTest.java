@@ -209,7 +209,6 @@ final class SleepersTest
                 driver.doWork();
                 other.doWork();
             }, () -> publication.isConnected() && subscription.isConnected());
-            driver.busy(true);
             driver.sleeper().prepare();
             for (int i = 0; i < DATAGRAMS; i++)
             {

@@ -274,7 +274,6 @@ class WideAreaTest
     {
         shape(20, 0, 1000);
         label(StandingHeartbeatEncoder.TEMPLATE_ID);
-        senderDriver.busy(true);
         final long stepNs = TimeUnit.MILLISECONDS.toNanos(500);
         for (int step = 0; step < 20; step++)
         {

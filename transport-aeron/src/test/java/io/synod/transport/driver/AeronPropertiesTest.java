@@ -122,7 +122,7 @@ class AeronPropertiesTest
         final RunningClock clock = new RunningClock(SystemNanoClock.INSTANCE, 0);
         final DriverSettings settings =
             new DriverSettings("driver", DriverSettings.Threads.DEDICATED, 1 << 20, 1 << 20, 1408, 8192, 65536, 32768);
-        final SocketHelpers helpers = new SocketHelpers(null, null, null, null, null);
+        final SocketHelpers helpers = new SocketHelpers(null, null, null, null, null, null);
         return optionsOf(DriverContexts.driver(settings, clock, Throwable::printStackTrace, helpers),
             DriverContexts.client("driver", null, true, clock, Throwable::printStackTrace));
     }

@@ -56,10 +56,17 @@ final class SimTransport implements NodeTransport, PeerLinks, ClientStreams
     }
 
     @Override
-    public int doWork(final boolean isBusy)
+    public int receive()
     {
         moved = process.mainDisk.maySyncInline() ? 0 : BUSY_BYTES;
         return moved;
+    }
+
+    /** The simulated network takes each frame when it is offered. */
+    @Override
+    public int send()
+    {
+        return 0;
     }
 
     @Override
