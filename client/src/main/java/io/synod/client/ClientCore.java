@@ -37,6 +37,7 @@ public final class ClientCore extends MemberCore
     private final QueryCore queries;
     private final AdminRequests admin;
     private final LongAnswers longAnswers = new LongAnswers();
+    private final IdleTimer idle = new IdleTimer();
     private boolean isSessionWanted;
     private LongLongConsumer onSession = (formation, sessionId) -> {};
     /** The producer under whose name sessions are opened; null for an ordinary client. */
@@ -213,6 +214,10 @@ public final class ClientCore extends MemberCore
 
     public int work()
     {
+        if (idle.poll(commands.firstRequestId(), nowNs))
+        {
+            trim();
+        }
         return members.work(sessionId(), sender.ackedThrough()) + queries.work() + admin.work(nowNs) + workForSession();
     }
 
@@ -305,7 +310,7 @@ public final class ClientCore extends MemberCore
         return commands.bufferLength();
     }
 
-    /** Frees the buffer for commands, if it is large and empty. */
+    /** Frees the buffer for commands, if it is large and empty. {@link #work} does that after an idle second. */
     public void trim()
     {
         commands.trim();

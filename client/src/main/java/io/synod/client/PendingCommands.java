@@ -83,6 +83,11 @@ final class PendingCommands
         return window.size();
     }
 
+    long firstRequestId()
+    {
+        return window.firstRequestId();
+    }
+
     int bufferLength()
     {
         return window.buffer().capacity();

@@ -32,7 +32,8 @@ final class RequestWindow
     private static final int MAX_LONG_REQUESTS = 1 << 18;
     private static final int MIN_REQUESTS = 16;
     private static final int MIN_BYTES = 1 << 10;
-    /** A buffer up to this size survives {@link #trim}, because the next requests would allocate it again. */
+    /** Buffers up to these sizes survive {@link #trim}, because the next requests would allocate them again. */
+    private static final int KEPT_REQUESTS = 256;
     private static final int KEPT_BYTES = 16 << 10;
 
     private final int maxBytes;
@@ -57,10 +58,7 @@ final class RequestWindow
     {
         this.maxRequests = maxRequests;
         this.maxBytes = maxBytes;
-        positions = new long[Math.min(maxRequests, MIN_REQUESTS)];
-        lengths = new int[positions.length];
-        areTagged = new boolean[positions.length];
-        requestMask = positions.length - 1;
+        resizeRequests(Math.min(maxRequests, MIN_REQUESTS));
         bytes = new UnsafeBuffer(ByteBuffer.allocateDirect(Math.min(maxBytes, MIN_BYTES)));
         byteMask = bytes.capacity() - 1;
     }
@@ -194,7 +192,13 @@ final class RequestWindow
         {
             return false;
         }
-        final long[] morePositions = new long[2 * positions.length];
+        resizeRequests(2 * positions.length);
+        return true;
+    }
+
+    private void resizeRequests(final int capacity)
+    {
+        final long[] morePositions = new long[capacity];
         final int[] moreLengths = new int[morePositions.length];
         final boolean[] moreTagged = new boolean[morePositions.length];
         for (long id = firstRequestId; id < nextRequestId; id++)
@@ -207,7 +211,6 @@ final class RequestWindow
         lengths = moreLengths;
         areTagged = moreTagged;
         requestMask = positions.length - 1;
-        return true;
     }
 
     /** Allocates a larger ring, and packs the requests at its start. */
@@ -237,9 +240,13 @@ final class RequestWindow
         return fits(length);
     }
 
-    /** Replaces a large buffer with the smallest one, if there is no request. */
+    /** Replaces large buffers with the smallest ones, if there is no request. */
     void trim()
     {
+        if (isEmpty() && positions.length > KEPT_REQUESTS)
+        {
+            resizeRequests(MIN_REQUESTS);
+        }
         if (isEmpty() && bytes.capacity() > KEPT_BYTES)
         {
             replaceBuffer(new UnsafeBuffer(ByteBuffer.allocateDirect(MIN_BYTES)));
