@@ -20,12 +20,17 @@ public abstract class DelegatingSubscription implements Subscription
     protected volatile Subscription commands;
     private volatile boolean isClosed;
     /** See {@link #returnOnSkip}. */
-    boolean returnsOnSkip;
+    protected boolean returnsOnSkip;
+    private boolean returnsOnChange;
 
     final void switchTo(final Subscription next)
     {
         final Subscription previous = commands;
-        if (returnsOnSkip)
+        if (returnsOnChange)
+        {
+            next.returnOnChange();
+        }
+        else if (returnsOnSkip)
         {
             next.returnOnSkip();
         }
@@ -49,6 +54,14 @@ public abstract class DelegatingSubscription implements Subscription
     {
         returnsOnSkip = true;
         commands.returnOnSkip();
+    }
+
+    @Override
+    public boolean returnOnChange()
+    {
+        returnsOnSkip = true;
+        returnsOnChange = true;
+        return commands.returnOnChange();
     }
 
     @Override

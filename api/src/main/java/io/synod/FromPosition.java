@@ -145,7 +145,7 @@ public final class FromPosition extends DelegatingSubscription
                 final Duration wait = left.compareTo(END_CHECK_INTERVAL) < 0 ? left : END_CHECK_INTERVAL;
                 final int delivered = commands.poll(limit, wait) - (anchorsRead - before);
                 checkEnd();
-                if (delivered > 0 || !isChecked() && (left.isNegative() || left.isZero()))
+                if (delivered > 0 || (isChecked() ? returnsOnSkip : left.isNegative() || left.isZero()))
                 {
                     return delivered;
                 }

@@ -2,6 +2,7 @@
 package io.synod;
 
 import java.lang.System.Logger.Level;
+import java.lang.invoke.VarHandle;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -29,7 +30,9 @@ final class ListenerThread implements Listener, ListenerLoop.Task
 {
     private static final long RECHECK_NS = 50_000_000L;
     private static final Duration WAIT = Duration.ofMillis(500);
-    /** A short wait publishes the start position soon, even if no command follows it. */
+    /** For a subscription that ends the wait itself whenever there is something to publish. */
+    private static final Duration IDLE_WAIT = Duration.ofHours(1);
+    /** Publishes the start position soon, even if no command follows it and the subscription does not end the wait. */
     private static final Duration FIRST_WAIT = Duration.ofMillis(10);
     /** How long to wait for a dead letter in flight. A closing listener also waits, so a restart need not resend it. */
     private static final long DEAD_LETTER_MS = 1000;
@@ -40,6 +43,7 @@ final class ListenerThread implements Listener, ListenerLoop.Task
     private final Attempts attempts;
     private final String description;
     private final Subscription subscription;
+    private final boolean returnsOnChange;
     private final ListenerLoop loop;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition progress = lock.newCondition();
@@ -83,7 +87,7 @@ final class ListenerThread implements Listener, ListenerLoop.Task
         subscription =
             name == null ? log.subscribe(start, this::onCommand) : log.subscribe(name, start, this::onCommand);
         reports.watch(subscription);
-        subscription.returnOnSkip();
+        returnsOnChange = subscription.returnOnChange();
         nextSequence = subscription.nextSequence();
         subscription.advance(mark);
         try
@@ -187,7 +191,7 @@ final class ListenerThread implements Listener, ListenerLoop.Task
     {
         try
         {
-            final int delivered = subscription.poll(limit, hasStarted ? WAIT : FIRST_WAIT);
+            final int delivered = subscription.poll(limit, nextWait());
             publish(delivered > 0);
             commitDeadLetters();
             return delivered;
@@ -198,6 +202,15 @@ final class ListenerThread implements Listener, ListenerLoop.Task
             awaitRetry();
             return 0;
         }
+    }
+
+    private Duration nextWait()
+    {
+        if (!hasStarted)
+        {
+            return FIRST_WAIT;
+        }
+        return returnsOnChange && isServed && !attempts.awaitsCommit() ? IDLE_WAIT : WAIT;
     }
 
     /** Only a named listener has such letters. If its position cannot be saved now, the next poll tries again. */
@@ -232,6 +245,12 @@ final class ListenerThread implements Listener, ListenerLoop.Task
         {
             publishHandled(next - 1);
         }
+        // A thread that is beginning to wait either sees the progress of this poll, or is seen here.
+        VarHandle.fullFence();
+        if (handledThrough.getPlain() >= awaited)
+        {
+            signal();
+        }
     }
 
     private void publishStarted()
@@ -239,14 +258,13 @@ final class ListenerThread implements Listener, ListenerLoop.Task
         if (!hasStarted)
         {
             hasStarted = true;
-            // On another thread, because the application's callbacks of lag() may wait for this listener.
-            final CompletableFuture<?> unused = started.completeAsync(() -> null);
+            started.complete(null);
         }
     }
 
     /**
      * Publishes progress without a full memory barrier per command. The signal may therefore miss a waiting thread,
-     * which checks again after {@link #RECHECK_NS}.
+     * until the poll ends or that thread checks again after {@link #RECHECK_NS}.
      */
     private void publishHandled(final long sequence)
     {
@@ -361,7 +379,7 @@ final class ListenerThread implements Listener, ListenerLoop.Task
     {
         Objects.requireNonNull(timeout, "timeout must not be null");
         final long startNs = System.nanoTime();
-        final CompletableFuture<Long> end = withEnd(next -> next);
+        final CompletableFuture<Long> end = withEnd(started, next -> next);
         try
         {
             final long last = end.get(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS) - 1;
@@ -385,11 +403,13 @@ final class ListenerThread implements Listener, ListenerLoop.Task
     @Override
     public CompletableFuture<Long> lag()
     {
-        return withEnd(next -> Math.max(0, next - nextSequence()));
+        // Not on the listener's thread, because the application's callbacks may wait for this listener.
+        return withEnd(started.isDone() ? started : started.thenApplyAsync(done -> done),
+            next -> Math.max(0, next - nextSequence()));
     }
 
     /** Applies a function to the end of the log, once that can be compared with this listener's position. */
-    private CompletableFuture<Long> withEnd(final LongUnaryOperator function)
+    private CompletableFuture<Long> withEnd(final CompletableFuture<Void> start, final LongUnaryOperator function)
     {
         if (loop.failure() != null)
         {
@@ -397,7 +417,7 @@ final class ListenerThread implements Listener, ListenerLoop.Task
         }
         final LogPosition before = position();
         final CompletableFuture<Long> end = log.endSequence();
-        final CompletableFuture<Long> result = end.thenCompose(next -> started.thenApply(done ->
+        final CompletableFuture<Long> result = end.thenCompose(next -> start.thenApply(done ->
         {
             if (loop.failure() != null)
             {

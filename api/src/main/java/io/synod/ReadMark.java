@@ -38,10 +38,16 @@ public final class ReadMark
         }
     }
 
+    /** The time of the command before the position. Only the writer may call this. */
+    public long timeNs()
+    {
+        return timeNs.getPlain();
+    }
+
     /** Advances another mark to this one. Only the writer of both may call this. */
     public void copyTo(final ReadMark other)
     {
-        other.advance(nextSequence.getPlain(), timeNs.getPlain());
+        other.advance(nextSequence.getPlain(), timeNs());
     }
 
     /** Makes a stored position the result of {@link #position}, until the reader has passed a command after it. */

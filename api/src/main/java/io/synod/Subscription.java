@@ -126,6 +126,20 @@ public interface Subscription extends AutoCloseable
         // Only a filter advances the position without a command.
     }
 
+    /**
+     * As {@link #returnOnSkip}, and a blocking poll also returns when {@link #isServed} has changed. Returns false if
+     * this subscription cannot promise both, so that the caller must look from time to time.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag")
+    @Internal
+    default boolean returnOnChange()
+    {
+        returnOnSkip();
+        return false;
+    }
+
     /** Returns whether this subscription or its log was closed. Any thread may call this method. */
     default boolean isClosed()
     {

@@ -13,7 +13,7 @@
  * <li>error policies: {@code io.synod.Attempts}, {@code io.synod.ErrorReports}, {@code ErrorPolicy.target},
  *     {@code DeadLetter.releaseWith}
  * <li>waiting for several subscriptions: {@code Subscription.beginWait}, {@code Subscription.endWait}
- * <li>the health of listeners: {@code Subscription.stall}
+ * <li>the health of listeners: {@code Subscription.stall}, {@code Subscription.returnOnChange}
  * <li>readers of filtered logs: {@code Subscription.returnOnSkip}, {@code FutureLog.filteredLike},
  *     {@code FutureLog.filterOf}, {@code ForwardingLog.unwrap}
  * <li>layers that queue commands: {@code FutureLog.trackerOf}, {@code FutureLog.converter}

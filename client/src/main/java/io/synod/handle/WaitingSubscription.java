@@ -12,6 +12,9 @@ import io.synod.spi.UnnamedSubscription;
 public abstract class WaitingSubscription extends ExclusiveHandle implements UnnamedSubscription
 {
     private boolean returnsOnSkip;
+    private boolean returnsOnChange;
+    /** What the caller of the last blocking poll has learned about {@link #isServed}. */
+    private boolean wasServed;
 
     /**
      * Waits until a poll may have something to report: a command, a failure, or that the subscription is closed. Also
@@ -48,6 +51,7 @@ public abstract class WaitingSubscription extends ExclusiveHandle implements Unn
             final int delivered = poll(limit);
             if (delivered > 0 || returnsOnSkip && nextSequence() != before)
             {
+                wasServed = true;
                 return delivered;
             }
             refuseIfFaulted();
@@ -56,6 +60,11 @@ public abstract class WaitingSubscription extends ExclusiveHandle implements Unn
                 throw new SynodException(Reason.CLOSED, "the subscription or its log was closed");
             }
             final long leftNs = timeoutNs - (System.nanoTime() - startNs);
+            if (returnsOnChange && isServed() != wasServed)
+            {
+                wasServed = !wasServed;
+                return 0;
+            }
             if (leftNs <= 0)
             {
                 return 0;
@@ -74,5 +83,13 @@ public abstract class WaitingSubscription extends ExclusiveHandle implements Unn
     public void returnOnSkip()
     {
         returnsOnSkip = true;
+    }
+
+    @Override
+    public boolean returnOnChange()
+    {
+        returnsOnSkip = true;
+        returnsOnChange = true;
+        return true;
     }
 }

@@ -244,6 +244,7 @@ final class ReplicaState
             announcedThrough = replica.decidedThrough();
         }
         member.waiters().onStep(announcedThrough);
+        member.waiters().onFirstPosition(journal.firstPositionKept());
         isActive = hasNewlyDecided || machineWork + passed + retentionWork > 0 ||
             view.acceptedThrough() > announcedThrough || metrics.get(Metric.LEADER_BALLOT) == Ballot.NONE;
         machine.endStep();

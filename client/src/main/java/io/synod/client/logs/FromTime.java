@@ -49,7 +49,7 @@ final class FromTime extends DelegatingSubscription
             final int before = dropped;
             final int read = commands.poll(limit, left);
             final int delivered = read - (dropped - before);
-            if (read == 0 || delivered > 0 || left.isNegative())
+            if (read == 0 || delivered > 0 || returnsOnSkip || left.isNegative())
             {
                 return delivered;
             }

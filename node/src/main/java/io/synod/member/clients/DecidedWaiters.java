@@ -29,6 +29,8 @@ public final class DecidedWaiters
     private final AtomicLong wakeAfter = new AtomicLong(NOBODY);
     /** Whether the next thread that stops waiting must wake the others. */
     private final AtomicBoolean isRelayDue = new AtomicBoolean();
+    /** A reader must wake when this changes, to unmap the truncated files. */
+    private volatile long firstPosition;
     private volatile Throwable fault;
     private volatile long leaderlessSinceNs;
 
@@ -39,6 +41,8 @@ public final class DecidedWaiters
         private volatile Runnable listener;
         private volatile boolean isRemoved;
         private boolean isAdded;
+        /** The journal's first position before the last poll. */
+        private long seenPosition;
 
         private void runListener()
         {
@@ -86,6 +90,22 @@ public final class DecidedWaiters
         }
     }
 
+    /** Called by the replica thread in every iteration, with the first position that is not truncated. */
+    public void onFirstPosition(final long position)
+    {
+        if (position != firstPosition)
+        {
+            firstPosition = position;
+            wakeAll();
+        }
+    }
+
+    /** Call this before a poll. A later truncation ends the wait that follows it. */
+    void beginPoll(final Waiter waiter)
+    {
+        waiter.seenPosition = firstPosition;
+    }
+
     /** Like {@link #await}, but runs a listener instead of blocking. Returns false if the wait is over already. */
     boolean watch(final Waiter waiter, final long seenThrough, final Runnable listener)
     {
@@ -98,7 +118,7 @@ public final class DecidedWaiters
         return decidedThrough() <= seenThrough && !waiter.isRemoved;
     }
 
-    /** Waits until a slot after the given one is decided, or the waiter is removed. May return early. */
+    /** Waits until a slot after the given one is decided, the log is truncated, or the waiter is removed. */
     void await(final Waiter waiter, final long seenThrough, final long maxNs)
     {
         if (!waiter.isAdded)
@@ -109,7 +129,8 @@ public final class DecidedWaiters
         try
         {
             wakeAfter.accumulateAndGet(seenThrough, Math::min);
-            if (decidedThrough() <= seenThrough && fault == null && !waiter.isRemoved)
+            if (decidedThrough() <= seenThrough && firstPosition == waiter.seenPosition && fault == null &&
+                !waiter.isRemoved)
             {
                 LockSupport.parkNanos(this, maxNs);
             }

@@ -26,9 +26,6 @@ import io.synod.transport.client.BatchCursor;
  */
 public final class LocalSubscription extends WaitingSubscription implements JournalSubscription
 {
-    /** The longest wait. A reader must wake periodically to unmap truncated files, as truncation does not wake it. */
-    private static final long MAX_WAIT_NS = 1_000_000_000L;
-
     /** How often a reader tries a damaged entry again, and how long it waits for the repair before it fails. */
     private static final long REPAIR_POLL_NS = 5_000_000L;
     private static final long REPAIR_WAIT_NS = 10_000_000_000L;
@@ -96,6 +93,7 @@ public final class LocalSubscription extends WaitingSubscription implements Jour
     {
         final long decided = waiters.decidedThrough();
         seenThrough = decided;
+        waiters.beginPoll(waiter);
         isDrained = false;
         // A slow reader may never find the log empty, and still maps the segment that it has left.
         reader.releaseTruncated();
@@ -191,7 +189,7 @@ public final class LocalSubscription extends WaitingSubscription implements Jour
         {
             return;
         }
-        waiters.await(waiter, seenThrough, Math.min(maxNs, cursor.isDamaged() ? REPAIR_POLL_NS : MAX_WAIT_NS));
+        waiters.await(waiter, seenThrough, cursor.isDamaged() ? Math.min(maxNs, REPAIR_POLL_NS) : maxNs);
     }
 
     @Override

@@ -4,6 +4,7 @@ package io.synod.member.clients;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 import io.synod.feed.TruncatedLog;
 
@@ -57,6 +58,23 @@ class LocalWatchTest
         subscription.poll(ALL);
         waiters.onStep(++decidedThrough);
         assertFalse(subscription.watch(signals::incrementAndGet));
+    }
+
+    @Test
+    @Timeout(30)
+    void aWaitingThreadHasNoTimerButWakesForATruncation() throws InterruptedException
+    {
+        final LocalSubscription subscription = subscribe();
+        subscription.poll(ALL);
+        final Thread reader = new Thread(() -> subscription.await(Long.MAX_VALUE));
+        reader.start();
+        reader.join(1500);
+        assertTrue(reader.isAlive());
+
+        waiters.onFirstPosition(4096);
+        reader.join();
+        // Returns at once, because no poll has unmapped the files.
+        subscription.await(Long.MAX_VALUE);
     }
 
     @Test
