@@ -3,6 +3,7 @@ package io.synod.client;
 
 import io.synod.transport.client.ClusterMembers;
 import io.synod.transport.client.RequestOutbox;
+import io.synod.transport.client.SubscriptionCredit;
 
 /** The connections from a client to the members. */
 public interface MemberLinks
@@ -53,10 +54,10 @@ public interface MemberLinks
         return false;
     }
 
-    /** The flow control window of a subscription, in bytes; 0 if the subscription has a dedicated stream. */
+    /** The flow control window of a subscription, in bytes, if it uses credit. */
     default int creditWindow()
     {
-        return 0;
+        return SubscriptionCredit.INITIAL;
     }
 
     /**

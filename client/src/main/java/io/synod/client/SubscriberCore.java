@@ -2,7 +2,6 @@
 package io.synod.client;
 
 import org.agrona.DirectBuffer;
-import org.agrona.ExpandableDirectByteBuffer;
 
 import io.synod.CommandHandler;
 import io.synod.LogPosition;
@@ -33,14 +32,9 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     private final FeedWatch watch;
     private final CommandHandler handler;
     private final BatchCursor cursor = new BatchCursor();
-    /** Null until an entry arrives in parts, and after {@link #trim}. */
-    private ExpandableDirectByteBuffer assembly;
-    /** The sequence after the entry in {@link #assembly}. */
-    private long assembledLimit;
-    private long assembledSequence;
-    private int assembledLength;
-    private int assembledTotal;
-    private int assembledFrom = Members.NOBODY;
+    private final BatchAssembler assembler = new BatchAssembler(this::deliver);
+    private final IdleTimer idle = new IdleTimer();
+
     /** Null for all commands. */
     private SubjectFilter filter;
     private long skipped;
@@ -56,6 +50,8 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     /** Since when the next command is known to be decided, and nothing of it has arrived. */
     private long waitingSinceNs = NOT_WAITING;
     private int deliveriesLeft;
+    /** Whether a part was declined since the last {@link #onTime}. A new attempt would only queue up behind it. */
+    private boolean isBlocked;
     /** The {@link SubscriptionCredit} bytes used by the current attempt. The member stops at {@code byteLimit}. */
     private long spent;
     private long byteLimit;
@@ -95,6 +91,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     {
         nowNs = now;
         deliveriesLeft = limit;
+        isBlocked = false;
         members.onTime(now);
     }
 
@@ -117,12 +114,17 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
             workCount++;
         }
         watchProgress();
+        if (idle.poll(deliveries(), nowNs))
+        {
+            trim();
+        }
         if (isSubscribed && isStale())
         {
             switchMember();
         }
-        workCount += isSubscribed || isTruncated() || isReplaced() ? 0 : subscribe();
-        return isSubscribed ? workCount + grantCredit() : workCount;
+        workCount += isSubscribed || isBlocked || isTruncated() || isReplaced() ? 0 : subscribe();
+        return isSubscribed && SubscriptionCredit.appliesTo(links.isNamedLog(), filter) ?
+            workCount + grantCredit() : workCount;
     }
 
     private void watchProgress()
@@ -135,7 +137,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     private int grantCredit()
     {
         final int window = links.creditWindow();
-        if (window == 0 || spent + window - byteLimit < window / 4 ||
+        if (spent + window - byteLimit < window / 4 ||
             !links.outbox(serving).sendCredit(subscriptionId, spent + window))
         {
             return 0;
@@ -156,7 +158,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     /** False while the subscription is looking for a member to read from. */
     public boolean isServed()
     {
-        return isSubscribed;
+        return isSubscribed || isBlocked;
     }
 
     /** Whether a member has shown that retention had not deleted the first command of this subscription. */
@@ -257,15 +259,22 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
         }
     }
 
-    /** Frees the memory of long entries, unless one is still being received or delivered. Not for a handler. */
+    /**
+     * Called when a frame was dropped because the application is slow, which happens only with a member of 1.1.0: it
+     * ignores credit on the main log. Stops that member, until the application has taken the frames before the gap.
+     */
+    public void onOverflow()
+    {
+        unsubscribe();
+    }
+
+    /** Frees the memory of long commands, unless one is still being received or delivered. Not for a handler. */
     public void trim()
     {
         cursor.clear();
-        if (!isSubscribed || nextSequence >= assembledLimit)
+        if (!isSubscribed || !assembler.isNeededFor(nextSequence))
         {
-            assembly = null;
-            assembledSequence = 0;
-            assembledLength = 0;
+            assembler.trim();
         }
     }
 
@@ -310,14 +319,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
         members.onCommands(memberId);
         isAccepted = true;
         damagedAt = isWanted ? MemberSet.without(damagedAt, memberId) : damagedAt;
-        final boolean isOtherLength = part.firstSequence() == assembledSequence && part.totalLength() != assembledTotal;
-        if (filter != null && (memberId != assembledFrom || isOtherLength))
-        {
-            // A member without filters has other bytes for the same sequences, and so had this one before its upgrade.
-            assembledFrom = memberId;
-            assembledSequence = 0;
-        }
-        if (followsGap(part))
+        if (!isDelivered(part) && !tryContinue(memberId, part, isWanted))
         {
             // If commands of the current attempt were lost in transit, subscribe again from the next one.
             isSubscribed &= !isWanted;
@@ -325,26 +327,8 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
         }
         final boolean isTaken = isDelivered(part) || take(part);
         spent += isTaken && isWanted ? SubscriptionCredit.costOf(part.length()) : 0;
+        isBlocked = !isTaken;
         return isTaken;
-    }
-
-    /** Whether commands before this part are missing, or earlier parts of the entry with the next command. */
-    private boolean followsGap(final CommandsPart part)
-    {
-        final int assembled = assembledSequence == part.firstSequence() ? assembledLength : 0;
-        return part.firstSequence() > nextSequence || !isDelivered(part) && part.partOffset() > assembled;
-    }
-
-    private boolean isDelivered(final CommandsPart part)
-    {
-        return nextSequence >= part.firstSequence() + part.commandCount();
-    }
-
-    private boolean take(final CommandsPart part)
-    {
-        hasAdvanced = true;
-        return part.totalLength() == part.length() ?
-            deliver(part.buffer(), part.offset(), part.length(), part) : assemble(part);
     }
 
     /** Whether a message belongs to the current attempt. If not, schedules an Unsubscribe for its attempt. */
@@ -359,48 +343,74 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
         return isNow && isSubscribed;
     }
 
-    private boolean assemble(final CommandsPart part)
+    private boolean isDelivered(final CommandsPart part)
     {
-        final int end = part.partOffset() + part.length();
-        if (assembledSequence != part.firstSequence())
+        return nextSequence >= part.firstSequence() + part.commandCount();
+    }
+
+    /** Prepares to take a part. Returns false if commands before it are missing, or earlier parts of its batch. */
+    private boolean tryContinue(final int memberId, final CommandsPart part, final boolean isWanted)
+    {
+        if (part.firstSequence() > nextSequence)
         {
-            assembledSequence = part.firstSequence();
-            assembledLength = 0;
+            return false;
         }
-        if (end > assembledLength)
+        // Only the stored bytes are certain to be the same on all members, whatever their releases.
+        final int source = filter == null ? Members.NOBODY : memberId;
+        if (isWhole(part) || assembler.continuesWith(source, part))
         {
-            assembly = assembly == null ? new ExpandableDirectByteBuffer() : assembly;
-            assembledLimit = part.firstSequence() + part.commandCount();
-            assembly.putBytes(part.partOffset(), part.buffer(), part.offset(), part.length());
-            assembledLength = end;
-            assembledTotal = part.totalLength();
+            return true;
         }
-        return end < part.totalLength() || deliver(assembly, 0, part.totalLength(), part);
+        // An earlier attempt must not displace the batch that the current one is sending.
+        if (part.partOffset() > 0 || !isWanted && isSubscribed && assembler.isNeededFor(nextSequence))
+        {
+            return false;
+        }
+        assembler.begin(source, part);
+        return true;
+    }
+
+    private static boolean isWhole(final CommandsPart part)
+    {
+        return part.totalLength() == part.length();
+    }
+
+    private boolean take(final CommandsPart part)
+    {
+        hasAdvanced = true;
+        return !isWhole(part) ? assembler.add(part) : deliver(part.buffer(), part.offset(), part.length(),
+            part.firstSequence(), part.firstSequence() + part.commandCount(), part.timeNs());
     }
 
     /** The position advances only while commands may be delivered, and so only in the application's polls. */
-    private boolean deliver(final DirectBuffer buffer, final int offset, final int length, final CommandsPart part)
+    private boolean deliver(
+        final DirectBuffer buffer,
+        final int offset,
+        final int length,
+        final long first,
+        final long sequenceLimit,
+        final long timeNs)
     {
-        cursor.wrap(buffer, offset, length, part.firstSequence()).select(filter, nextSequence);
-        while (deliveriesLeft > 0 && !isDelivered(part))
+        cursor.wrap(buffer, offset, length, first).select(filter, nextSequence);
+        while (deliveriesLeft > 0 && nextSequence < sequenceLimit)
         {
             final boolean isMatch = cursor.nextSelected();
-            final long next = isMatch ? cursor.sequence() : part.firstSequence() + part.commandCount();
+            final long next = isMatch ? cursor.sequence() : sequenceLimit;
             skipped += next - nextSequence;
             nextSequence = next;
             if (isMatch)
             {
-                cursor.handTo(handler, part.timeNs());
+                cursor.handTo(handler, timeNs);
                 nextSequence++;
                 deliveriesLeft--;
             }
             // A member of 1.1.0 sends skips without a time.
-            if (isMatch || part.timeNs() != LogPosition.UNKNOWN_TIME)
+            if (isMatch || timeNs != LogPosition.UNKNOWN_TIME)
             {
-                mark.advance(nextSequence, part.timeNs());
+                mark.advance(nextSequence, timeNs);
             }
         }
-        return isDelivered(part);
+        return nextSequence >= sequenceLimit;
     }
 
     @Override

@@ -9,14 +9,18 @@ import io.synod.transport.client.SubscriptionCredit;
 /** The member's side of a client's subscription. It sends decided commands in parts, as back pressure allows. */
 final class Feed
 {
+    private static final long NEVER = Long.MIN_VALUE / 2;
+
     final long subscriptionId;
     private FeedCursor cursor;
     private final CommandsOutbox outbox;
     private final int maxPartLength;
     private final Entry entry = new Entry();
     private int partOffset;
-    private long reportedNs;
-    private long heldBackNs = Long.MIN_VALUE / 2;
+    private long reportedNs = NEVER;
+    private long heldBackNs = NEVER;
+    /** What the last turn has sent, in bytes. */
+    private int sentBytes;
     private final boolean usesCredit;
     /** The {@link SubscriptionCredit} bytes sent so far. Sending stops at the client's {@code byteLimit}. */
     private long spent;
@@ -47,9 +51,15 @@ final class Feed
     }
 
     /** Sends up to {@code partLimit} parts. After {@code heartbeatNs} without commands it sends a heartbeat. */
-    int work(final long decidedThrough, final int partLimit, final long nowNs, final long heartbeatNs)
+    int work(
+        final long decidedThrough,
+        final int partLimit,
+        final long nowNs,
+        final long heartbeatNs,
+        final long skipIntervalNs)
     {
-        cursor.beginTurn(nowNs);
+        cursor.beginTurn(nowNs, skipIntervalNs);
+        sentBytes = 0;
         int sent = 0;
         while (sent < partLimit && spent < byteLimit && cursor.read(decidedThrough, entry))
         {
@@ -60,6 +70,7 @@ final class Feed
             }
             reportedNs = nowNs;
             sent++;
+            sentBytes += length;
             spent += SubscriptionCredit.costOf(length);
             partOffset += length;
             if (partOffset == entry.length())
@@ -75,14 +86,14 @@ final class Feed
             {
                 return onBackPressure(nowNs, heartbeatNs);
             }
+            // A client waits for the first heartbeat. And a named log's feeds are polled only while they report work.
+            sent = usesCredit || reportedNs == NEVER ? 1 : 0;
             reportedNs = nowNs;
-            // For a named log, count the heartbeat as work: its feeds are polled often only while they report work.
-            return usesCredit ? 1 : 0;
         }
         return sent;
     }
 
-    /** For a named log, reports work once per heartbeat, so that the feed is polled until the stream has room. */
+    /** On a shared stream, reports work once per heartbeat, so that the feed is polled until the stream has room. */
     private int onBackPressure(final long nowNs, final long heartbeatNs)
     {
         if (!usesCredit || nowNs - heldBackNs < heartbeatNs)
@@ -93,10 +104,15 @@ final class Feed
         return 1;
     }
 
-    /** Whether the last {@link #work} has read entries that it did not send, so that more may be waiting. */
-    boolean hasScanned()
+    /** How much of the log the last {@link #work} has sent or passed, in bytes. */
+    int handledBytes()
     {
-        return cursor.hasScanned();
+        return sentBytes + cursor.scannedBytes();
+    }
+
+    FeedCursor cursor()
+    {
+        return cursor;
     }
 
     /**

@@ -22,16 +22,31 @@ public final class FeedTable
      */
     static final int FEEDS_PER_CLIENT = 16;
 
+    /** The least time between a subscription's skips. With many filters, the log sends one skip per millisecond. */
+    private static final long SKIP_INTERVAL_NS = 10_000_000L;
+    private static final long SHARED_SKIP_INTERVAL_NS = 1_000_000L;
+    /** The limits of {@link #isShort}. Each subscription counts as some bytes, for its frames and its reads. */
+    private static final int SHORT_SLOTS = 8;
+    private static final int SHORT_BYTES = 16 << 10;
+    private static final int FEED_COST = 1 << 10;
     private static final long LONG_AGO = Long.MIN_VALUE / 2;
 
     private final EntryReader reader;
     private final BatchRewriter rewriter = new BatchRewriter();
     private final int maxPartLength;
     private final long heartbeatNs;
-    private final boolean hasCredit;
+    private final boolean isNamedLog;
     private final List<ClientFeeds> clients = new ArrayList<>();
     private int feedCount;
     private long refused;
+
+    // The outcome of the last iteration.
+    private long seenThrough;
+    private int filteredCount;
+    private boolean areAtEnd;
+    private boolean isSkipOwed;
+    /** The bytes that the last iteration with commands has handled. */
+    private long handledBytes;
 
     private static final class ClientFeeds
     {
@@ -56,10 +71,11 @@ public final class FeedTable
         this(reader, maxPartLength, heartbeatNs, false);
     }
 
-    /** With {@code hasCredit}, each subscription sends only as much as {@link #credit} allows. */
-    public FeedTable(final EntryReader reader, final int maxPartLength, final long heartbeatNs, final boolean hasCredit)
+    /** A subscription that shares its stream sends only as much as {@link #credit} allows. */
+    public FeedTable(
+        final EntryReader reader, final int maxPartLength, final long heartbeatNs, final boolean isNamedLog)
     {
-        this.hasCredit = hasCredit;
+        this.isNamedLog = isNamedLog;
         this.reader = reader;
         this.maxPartLength = maxPartLength;
         this.heartbeatNs = heartbeatNs;
@@ -88,7 +104,8 @@ public final class FeedTable
             client = new ClientFeeds(connectionId, outbox);
             clients.add(client);
         }
-        if (hasCredit)
+        final boolean usesCredit = selection.usesCredit(isNamedLog);
+        if (usesCredit)
         {
             // Drop the client's earlier subscriptions. A client closes an old subscription only when it receives a
             // message from it, and one that has run out of credit sends none.
@@ -112,11 +129,12 @@ public final class FeedTable
         }
         if (feed == null)
         {
-            feed = new Feed(subscriptionId,  client.outbox, maxPartLength, hasCredit);
+            feed = new Feed(subscriptionId, client.outbox, maxPartLength, usesCredit);
             client.feeds.add(feed);
             feedCount++;
         }
         feed.seek(new FeedCursor(reader, rewriter, selection, fromSequence));
+        areAtEnd = false;
     }
 
     /** Raises a subscription's limit: see {@link io.synod.transport.client.SubscriptionCredit}. */
@@ -162,8 +180,37 @@ public final class FeedTable
         return refused;
     }
 
+    /**
+     * Whether {@link #workShort} would probably take only microseconds, and read nothing from the disk: there are few
+     * subscriptions, they have all but the last few slots, and the entries before those were short.
+     */
+    public boolean isShort(final long decidedThrough)
+    {
+        return areAtEnd && decidedThrough - seenThrough <= SHORT_SLOTS &&
+            handledBytes + (long)feedCount * FEED_COST <= SHORT_BYTES;
+    }
+
+    /** Sends about one part for each new slot. Returns false if it leaves something to {@link #work}. */
+    public boolean workShort(final long decidedThrough, final long nowNs)
+    {
+        work(decidedThrough, (int)(decidedThrough - seenThrough) + 1, nowNs);
+        return areAtEnd && !isSkipOwed;
+    }
+
     public int work(final long decidedThrough, final long nowNs)
     {
+        return work(decidedThrough, PARTS_PER_TURN, nowNs);
+    }
+
+    private int work(final long decidedThrough, final int partLimit, final long nowNs)
+    {
+        final long skipIntervalNs =
+            Math.max(SKIP_INTERVAL_NS, Math.min(heartbeatNs, filteredCount * SHARED_SKIP_INTERVAL_NS));
+        seenThrough = decidedThrough;
+        filteredCount = 0;
+        areAtEnd = true;
+        isSkipOwed = false;
+        long bytes = 0;
         int sent = 0;
         for (int i = 0; i < clients.size(); i++)
         {
@@ -172,8 +219,8 @@ public final class FeedTable
             while (k < client.feeds.size())
             {
                 final Feed feed = client.feeds.get(k);
-                sent += feed.work(decidedThrough, PARTS_PER_TURN, nowNs, heartbeatNs);
-                sent += feed.hasScanned() ? 1 : 0;
+                sent += feed.work(decidedThrough, partLimit, nowNs, heartbeatNs, skipIntervalNs) + note(feed.cursor());
+                bytes += feed.handledBytes();
                 if (feed.hasEnded() && reportEnd(client, feed, nowNs))
                 {
                     client.feeds.remove(k);
@@ -186,7 +233,17 @@ public final class FeedTable
                 }
             }
         }
+        handledBytes = bytes > 0 ? bytes : handledBytes;
         return sent;
+    }
+
+    /** Records the outcome of a turn. Returns 1 if it has passed entries, so that more may be waiting. */
+    private int note(final FeedCursor cursor)
+    {
+        filteredCount += cursor.isFiltered() ? 1 : 0;
+        areAtEnd &= cursor.isAtEnd();
+        isSkipOwed |= cursor.owesSkip();
+        return cursor.scannedBytes() > 0 ? 1 : 0;
     }
 
     /**

@@ -18,7 +18,8 @@ import io.synod.retention.SnapshotTransfer;
 
 /**
  * Sends commands to subscribers, backups to clients and snapshots to peers, and measures disk usage. It has a dedicated
- * thread, because all of this may block on the disk.
+ * thread, because all of this may block on the disk. The replica thread takes a turn for short entries at the end of
+ * the log, which saves two hand-offs: to this thread, and back to the media driver.
  */
 final class FeederAgent implements Agent
 {
@@ -35,6 +36,8 @@ final class FeederAgent implements Agent
     private final BackupSender backups;
     private final Runnable onWork;
     private final NanoClock clock;
+    /** Whether this agent's next iteration must report work that the replica thread has done in its place. */
+    private boolean isWorkUnreported;
 
     FeederAgent(final Member member, final Runnable onWork)
     {
@@ -55,7 +58,45 @@ final class FeederAgent implements Agent
     @Override
     public int doWork()
     {
-        int workCount = 0;
+        links.feederTurn.lock();
+        try
+        {
+            return work();
+        }
+        finally
+        {
+            links.feederTurn.unlock();
+        }
+    }
+
+    /** Sends newly decided entries on the replica thread. Returns true if this agent's thread need not be woken. */
+    boolean feedShort(final long decided, final long nowNs)
+    {
+        if (!links.feederTurn.tryLock())
+        {
+            return false;
+        }
+        try
+        {
+            if (!feeds.isShort(decided))
+            {
+                return false;
+            }
+            final boolean isDone = feeds.workShort(decided, nowNs);
+            // A thread that finds no work sleeps through a skip's time, and a named log's task through the heartbeats.
+            isWorkUnreported |= !isDone || links.isNamedLog();
+            return isDone;
+        }
+        finally
+        {
+            links.feederTurn.unlock();
+        }
+    }
+
+    private int work()
+    {
+        int workCount = isWorkUnreported ? 1 : 0;
+        isWorkUnreported = false;
         for (AeronResponseLinks.Order order = links.orders.poll(); order != null; order = links.orders.poll())
         {
             order.run(feeds, backups);

@@ -67,6 +67,8 @@ public final class Member implements AutoCloseable
     private final AtomicLong decidedThrough = new AtomicLong();
     private final int life;
     private volatile boolean isClosed;
+    /** Null until the host has created it. */
+    private volatile FeederAgent feeder;
     private volatile LiveOptions options;
     /** New options that the replica thread has not picked up yet; null if there are none. */
     private final AtomicReference<LiveOptions> changed = new AtomicReference<>();
@@ -279,6 +281,21 @@ public final class Member implements AutoCloseable
     AeronResponseLinks links()
     {
         return links;
+    }
+
+    void feeder(final FeederAgent agent)
+    {
+        feeder = agent;
+    }
+
+    /** Called by the replica thread after {@link #publishDecided}, if there are remote subscriptions. */
+    void feed(final long nowNs)
+    {
+        final FeederAgent agent = feeder;
+        if (agent == null || !agent.feedShort(decidedThrough(), nowNs))
+        {
+            links.feeder.wake();
+        }
     }
 
     DecidedWaiters waiters()

@@ -237,7 +237,9 @@ public final class MemberHost
     /** Creates the agent that sends commands to subscribers. The replica thread transmits its frames. */
     public Agent newFeeder()
     {
-        return new FeederAgent(member, application.replica()::wake);
+        final FeederAgent feeder = new FeederAgent(member, application.replica()::wake);
+        member.feeder(feeder);
+        return feeder;
     }
 
     /** Returns a journal reader for {@link #newApplier}. */

@@ -248,9 +248,15 @@ final class ReplicaState
         isActive = hasNewlyDecided || machineWork + passed + retentionWork > 0 ||
             view.acceptedThrough() > announcedThrough || metrics.get(Metric.LEADER_BALLOT) == Ballot.NONE;
         machine.endStep();
-        if (hasNewlyDecided && (metrics.get(Metric.SUBSCRIPTIONS) > 0 || retention.isReceiving()))
+        if (hasNewlyDecided && retention.isReceiving())
         {
             links.feeder.wake();
+        }
+        else if (hasNewlyDecided && metrics.get(Metric.SUBSCRIPTIONS) > 0)
+        {
+            member.feed(nowNs);
+            // The media driver must run before this thread sleeps.
+            return workCount + 1;
         }
         return workCount;
     }

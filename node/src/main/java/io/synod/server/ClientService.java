@@ -24,7 +24,6 @@ import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.RunInbox;
 import io.synod.transport.client.SkipRequest;
-import io.synod.transport.upgrade.PreviousClientSchema;
 
 /**
  * Dispatches the requests of a member's clients: commands to {@link ClientAppends}, other requests that need a log
@@ -413,8 +412,8 @@ public final class ClientService implements RunInbox, DeniedAppends
     {
         if (connections.served(connectionId) != null)
         {
-            final boolean readsPacked = !PreviousClientSchema.is(connections.find(connectionId).version);
-            feeds.subscribe(connectionId, subscriptionId, fromSequence, new Selection(filter, readsPacked));
+            final int version = connections.find(connectionId).version;
+            feeds.subscribe(connectionId, subscriptionId, fromSequence, new Selection(filter, version));
         }
     }
 

@@ -14,7 +14,7 @@ public interface Feeds
     /** Raises a subscription's limit: see {@link io.synod.transport.client.SubscriptionCredit}. */
     default void credit(final long connectionId, final long subscriptionId, final long byteLimit)
     {
-        // Only named logs use credit.
+        // Only the feeder keeps track of credit.
     }
 
     /** Queues a search by time, to be run on a thread that may block on the disk. */

@@ -11,9 +11,11 @@ import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.Entry;
 import io.synod.protocol.EntryKind;
 import io.synod.support.SubjectFilter;
+import io.synod.transport.client.ClientVersions;
 import io.synod.transport.client.CommandsOutbox;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class SelectionTest
@@ -42,9 +44,9 @@ class SelectionTest
         return true;
     }
 
-    private void subscribe(final Selection selection)
+    private void subscribe(final long connectionId, final Selection selection)
     {
-        feeds.subscribe(1, new CommandsOutbox()
+        feeds.subscribe(connectionId, new CommandsOutbox()
         {
             @Override
             public boolean sendCommands(
@@ -66,7 +68,7 @@ class SelectionTest
     @Test
     void onlyMatchesAndProgressAreSent()
     {
-        subscribe(new Selection(SubjectFilter.of("wanted"), true));
+        subscribe(1, new Selection(SubjectFilter.of("wanted"), ClientVersions.CURRENT));
         feeds.work(5, 0);
         assertEquals(List.of("1+200 in 80 wanted"), sent, "progress alone waits for 10 ms");
         feeds.work(5, 10_000_000);
@@ -74,9 +76,67 @@ class SelectionTest
     }
 
     @Test
+    void manyFiltersShareOneSkipPerMillisecond()
+    {
+        final int count = 100;
+        for (int id = 1; id <= count; id++)
+        {
+            subscribe(id, new Selection(SubjectFilter.of("none"), ClientVersions.CURRENT));
+        }
+        feeds.work(1, 0);
+        sent.clear();
+        for (int ms = 1; ms <= 200; ms++)
+        {
+            feeds.work(1 + ms / 5, ms * 1_000_000L);
+        }
+
+        assertEquals(200, sent.size());
+    }
+
+    @Test
+    void aFilterOnTheMainLogUsesCreditUnlessItsClientIsOld()
+    {
+        subscribe(1, new Selection(SubjectFilter.of("other"), ClientVersions.CURRENT));
+        feeds.work(100, 0);
+        feeds.work(100, 0);
+        assertEquals(10, sent.size(), "32 KiB");
+
+        subscribe(2, new Selection(SubjectFilter.of("other"), ClientVersions.OLDEST));
+        feeds.work(100, 0);
+        feeds.work(100, 0);
+        assertEquals(10 + 32, sent.size());
+    }
+
+    @Test
+    void onlyShortTurnsAtTheEndOfTheLogAreLeftToTheReplicaThread()
+    {
+        subscribe(1, Selection.ALL);
+        assertFalse(feeds.isShort(1), "the subscription may start far back");
+        feeds.work(1, 0);
+        assertFalse(feeds.isShort(100));
+        assertTrue(feeds.isShort(2));
+        assertTrue(feeds.workShort(2, 0));
+        assertEquals(2, sent.size());
+
+        feeds.workShort(8, 0);
+        feeds.work(8, 0);
+        assertFalse(feeds.isShort(9), "the last entries were long");
+    }
+
+    @Test
+    void aSkipThatIsNotDueYetIsLeftToTheFeeder()
+    {
+        subscribe(1, new Selection(SubjectFilter.of("wanted"), ClientVersions.CURRENT));
+        feeds.work(1, 0);
+
+        assertTrue(feeds.workShort(2, 0));
+        assertFalse(feeds.workShort(3, 0));
+    }
+
+    @Test
     void aTurnScansOnlyAPartOfALongLog()
     {
-        subscribe(new Selection(SubjectFilter.of("none"), true));
+        subscribe(1, new Selection(SubjectFilter.of("none"), ClientVersions.CURRENT));
         feeds.work(1_000_000, 0);
         assertTrue(feeds.work(1_000_000, 0) > 0, "the thread must not sleep");
         assertTrue(reads < 200, reads + " entries were read");

@@ -209,7 +209,7 @@ public final class AeronMemberLinks implements MemberLinks
     @Override
     public int creditWindow()
     {
-        return route == null ? 0 : shared.connections().window();
+        return shared.connections().window();
     }
 
     @Override

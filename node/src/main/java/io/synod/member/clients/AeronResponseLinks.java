@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongUnaryOperator;
 
 import org.agrona.collections.Long2ObjectHashMap;
@@ -37,7 +38,7 @@ import io.synod.transport.client.RequestInbox;
 /**
  * Manages a member's Aeron streams to its clients. Each connection has a response stream, on which the replica thread
  * sends. On a client's first subscription, the replica thread also opens a command stream. From then on only the feeder
- * thread uses that stream, until the feeder hands it back to be closed.
+ * uses that stream, until the feeder hands it back to be closed.
  */
 public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
 {
@@ -93,6 +94,8 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
     public final Queue<TimeSearch> searches = new ConcurrentLinkedQueue<>();
     /** The feeder thread, which sleeps while it has no orders and nothing to send. */
     public final Sleeper feeder;
+    /** Held by the thread that sends on command streams. Named logs share their streams, and so this lock. */
+    public final ReentrantLock feederTurn;
     /** The command streams that the feeder has handed back. */
     private final Queue<ReplyStreams.Shared> forgotten = new ConcurrentLinkedQueue<>();
     public final Audit audit;
@@ -110,6 +113,7 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
         config = member.transport();
         identity = member.identity();
         memberId = member.memberId();
+        feederTurn = isNamedLog() ? wiring.streams().namedFeederTurn : new ReentrantLock();
         answerPartLength = member.tuning().mailbox().answer();
         clock = member.environment();
     }
@@ -257,10 +261,7 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
     @Override
     public void credit(final long connectionId, final long subscriptionId, final long byteLimit)
     {
-        if (isNamedLog())
-        {
-            order((feeds, backups) -> feeds.credit(connectionId, subscriptionId, byteLimit));
-        }
+        order((feeds, backups) -> feeds.credit(connectionId, subscriptionId, byteLimit));
     }
 
     @Override
@@ -312,13 +313,12 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
         if (link.commands == null)
         {
             link.commands = isNamedLog() ? commands.join(link.owner, link.channel, link.commandsStreamId) :
-                commands.joinDedicated(link.owner, link.channel, link.commandsStreamId);
+                commands.joinMain(link.owner, link.channel, link.commandsStreamId);
             if (link.commands == null)
             {
                 return null;
             }
-            link.commandsOutbox = new CommandsEncoder(identity, memberId, connectionId,
-                isNamedLog() ? link.commands.shares.newShare() : link.commands.stream::offerPaced)
+            link.commandsOutbox = new CommandsEncoder(identity, memberId, connectionId, link.commands.shares.newShare())
                 .speaking(link.version);
         }
         return link.commandsOutbox;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.member.clients;
 
+import java.util.concurrent.locks.ReentrantLock;
+
 import io.synod.member.config.MemberConfig;
 import io.synod.server.NodeClients;
 import io.synod.server.Senders;
@@ -12,11 +14,9 @@ import io.synod.transport.aeron.TransportConfig;
 public final class NodeStreams
 {
     final ReplyStreams replies;
-    /**
-     * The streams that carry commands to subscribers. Named logs share these streams. Only the feeder thread of the
-     * named logs sends on a shared stream.
-     */
+    /** The streams that carry commands to subscribers. Named logs share them, and send in {@link #namedFeederTurn}. */
     final ReplyStreams commands;
+    final ReentrantLock namedFeederTurn = new ReentrantLock();
     final Senders senders = new Senders();
     public final NodeClients clients = new NodeClients();
     final Audit audit = new Audit();

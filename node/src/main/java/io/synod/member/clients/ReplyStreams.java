@@ -28,7 +28,7 @@ final class ReplyStreams
     static final class Shared
     {
         final ResponseStream stream;
-        /** For the subscriptions to named logs, which all send on one thread. */
+        /** For subscriptions, of which only one sends at a time. */
         final StreamShares shares;
         private final String key;
         private final long openedNs;
@@ -73,7 +73,7 @@ final class ReplyStreams
     }
 
     /** As {@link #join}, for the main log. Its feeder has a separate thread, so named logs must not get its streams. */
-    Shared joinDedicated(final long owner, final String channel, final int streamId)
+    Shared joinMain(final long owner, final String channel, final int streamId)
     {
         return join("main " + owner + " " + streamId + " " + channel, channel, streamId);
     }

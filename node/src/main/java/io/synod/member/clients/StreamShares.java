@@ -9,7 +9,7 @@ import io.synod.transport.client.LinkSink;
 /**
  * Divides a stream among its senders, in rounds. Otherwise, the sender that tries first would take all the room that a
  * full stream gains, each time. A sender that has used up its quantum yields until each <i>waiting</i> sender has sent
- * a frame, and then begins the next round. Only one thread may send, and a sender must retry frequently.
+ * a frame, and then begins the next round. Only one thread at a time may send, and a sender must retry often.
  */
 final class StreamShares
 {

@@ -2,11 +2,12 @@
 package io.synod.transport.client;
 
 import io.synod.annotation.Internal;
+import io.synod.support.SubjectFilter;
 
 /**
- * The rules for credit-based flow control of subscriptions to named logs. A process's subscriptions share one stream,
- * so a slow subscription must not fill it. The client sets a limit for each subscription. A member sends the next part
- * of an entry only while the total {@linkplain #costOf cost} of the parts already sent is below that limit.
+ * The rules for credit-based flow control of the subscriptions that share a process's data stream, which a slow one
+ * must not fill. The client sets a limit for each subscription. A member sends the next part of an entry only while the
+ * total {@linkplain #costOf cost} of the parts already sent is below that limit.
  */
 @Internal
 public final class SubscriptionCredit
@@ -19,6 +20,12 @@ public final class SubscriptionCredit
 
     private SubscriptionCredit()
     {
+    }
+
+    /** Whether a subscription shares the stream, and so uses credit. The filter is null for all commands. */
+    public static boolean appliesTo(final boolean isNamedLog, final SubjectFilter filter)
+    {
+        return isNamedLog || filter != null;
     }
 
     public static int costOf(final int partLength)

@@ -69,7 +69,7 @@ public final class SimLinks implements MemberLinks
     @Override
     public int creditWindow()
     {
-        return isNamedLog ? CREDIT_WINDOW : 0;
+        return CREDIT_WINDOW;
     }
 
     @Override
