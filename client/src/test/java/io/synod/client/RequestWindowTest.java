@@ -6,6 +6,10 @@ import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
+import io.synod.AckHandler;
+import io.synod.transport.client.AckRuns;
+import io.synod.transport.client.MemberState;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -73,6 +77,35 @@ final class RequestWindowTest
         window.removeFirst();
         assertEquals(2, add(50, (byte)2));
         assertEquals(2, window.buffer().getByte(window.offset(2) + 49));
+    }
+
+    @Test
+    void anIdleClientFreesItsWindow()
+    {
+        final Said said = new Said();
+        final ClientCore core = new ClientCore(said, ClientTimes.defaults(), Members.NOBODY, 8192, 1 << 24, 1000, 9);
+        final AckHandler handler = (requestId, sequence, durability) -> {};
+        core.wantSession();
+        core.onMemberState(0, new MemberState().leader(256, true).limits(1, 1000, 8192).log(1, 0, false));
+        core.onTime(1, handler, ClientCore.NO_QUERIES);
+        core.work();
+        core.onSessionOpened(0, 9, 7);
+        for (int i = 1; i <= 1000; i++)
+        {
+            assertEquals(i, core.offer(new UnsafeBuffer(new byte[1000]), 0, 1000));
+        }
+        core.work();
+        final AckRuns acks = new AckRuns().start(7, 1);
+        acks.addRun(1, 1, 1000);
+        core.onAcks(0, acks);
+        core.work();
+
+        core.onTime(IdleTimer.INTERVAL_NS, handler, ClientCore.NO_QUERIES);
+        core.work();
+        assertEquals(1 << 20, core.bufferLength(), "the next burst may follow soon");
+        core.onTime(IdleTimer.INTERVAL_NS + 1, handler, ClientCore.NO_QUERIES);
+        core.work();
+        assertEquals(1 << 10, core.bufferLength());
     }
 
     @Test

@@ -19,6 +19,7 @@ import io.synod.feed.Selection;
 import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.Entry;
 import io.synod.protocol.EntryKind;
+import io.synod.simulator.mutant.TestScript;
 import io.synod.support.SubjectFilter;
 import io.synod.transport.client.ClientVersions;
 import io.synod.transport.client.CommandsInbox;
@@ -174,6 +175,11 @@ public final class LongEntriesTest
         {
             return true;
         }
+    }
+
+    public static TestScript.Result run(final long seed) throws Exception
+    {
+        return TestScript.run(LongEntriesTest.class);
     }
 
     /** The slot of a command, which is also its time. */
