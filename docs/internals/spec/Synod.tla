@@ -3,7 +3,7 @@
 (* The protocol as it is built: one behaviour of this module is one way in *)
 (* which members, messages, disks and crashes may interleave. Actions bear *)
 (* the names of the code: Campaign, Promise, Lead, Propose, Accept, Decide,*)
-(* Learn, Fill, Install, Truncate, Crash.                                  *)
+(* Learn, DecideEarly, Fill, Install, Truncate, Crash.                     *)
 (*                                                                         *)
 (* Messages are facts that stay: an accept of ballot b for slot s can be   *)
 (* received for as long as b has proposed s; a stream of b may start at    *)
@@ -299,6 +299,28 @@ Learn(m) ==
       /\ taken' = [taken EXCEPT ![s] = @ \cup {log[m][s]}]
       /\ UNCHANGED <<promised, chain, staged, log, hint, kept, leaderVars, accepted, vouched>>
 
+\* The leader of b may announce its own vote as soon as that is durable. An accept is
+\* no such vote: it is sent before the leader's disk has the entry.
+Announced(b) ==
+  IF On("EarlyOnAccept") THEN Last(b)
+  ELSE IF On("EarlyMixedBallots")
+  THEN CHOOSE t \in 0..MaxSlot : /\ \E c \in Ballots : HasLed(c) /\ vouched[c][owner[c]] = t
+                                 /\ \A c \in Ballots : HasLed(c) => vouched[c][owner[c]] <= t
+  ELSE vouched[b][owner[b]]
+
+\* A follower counts the leader's announced vote and its own, if the two are a quorum.
+DecideEarly(m) ==
+  LET b == chain[m].b
+      s == decided[m] + 1
+  IN  /\ "Early" \in Opt
+      /\ b > 0 /\ b = promised[m] /\ m # owner[b]
+      /\ Q2 <= 2 \/ On("EarlyNoQuorum")
+      /\ s <= Min(Announced(b), vouched[b][m])
+      /\ IF On("EarlyOverHole") THEN log[m][s] # NoE ELSE ~Hole(m)
+      /\ decided' = [decided EXCEPT ![m] = s]
+      /\ taken' = [taken EXCEPT ![s] = @ \cup {log[m][s]}]
+      /\ UNCHANGED <<promised, chain, staged, log, hint, kept, leaderVars, accepted, vouched>>
+
 \* What is filled in up to s counts with the chain that it lengthens, unless a higher ballot
 \* is promised by then: up to its own ballot the leader's value is the decided one, above it
 \* the leader may not know.
@@ -389,7 +411,7 @@ Next ==
   \/ \E m \in Members, b \in Ballots : HasLed(b) /\
        \E start \in StreamStarts(b) : \E s \in Max(start, firstUndecided[b])..Last(b) :
          Accept(m, b, s, start)
-  \/ \E m \in Members : Learn(m) \/ Fill(m) \/ Install(m) \/ Truncate(m) \/ Crash(m)
+  \/ \E m \in Members : Learn(m) \/ DecideEarly(m) \/ Fill(m) \/ Install(m) \/ Truncate(m) \/ Crash(m)
 
 Spec == Init /\ [][Next]_vars
 
@@ -436,6 +458,13 @@ KnownAtBallot ==
     \E b \in 1..log[m][s][1] : ChosenAt(b, s) /\ Value(b, s) = log[m][s][2]
 \* The records never say more than the member knows.
 HintTrue == \A m \in Members : hint[m] <= decided[m]
+
+\* A read that begins now waits for this slot. Its round fails if a later ballot has led.
+ReadSlot(b) == IF On("ReadAtDecided") THEN leaderDecided[b] ELSE Max(leaderDecided[b], Announced(b))
+ReadsSeeDecided ==
+  \A b \in Ballots :
+    (phase[b] = "lead" /\ leaderDecided[b] > recoveryEnd[b] /\ \A c \in Ballots : c > b => ~HasLed(c)) =>
+       \A s \in Slots : taken[s] # {} => s <= ReadSlot(b)
 
 \* A phase-1 quorum whose members all have a hole that none of them can fill, and so
 \* may not campaign if a hole forbids it.

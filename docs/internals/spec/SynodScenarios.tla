@@ -15,6 +15,7 @@ E(b, c) == <<"propose", b, c>>
 A(m, b, s, start) == <<"accept", m, b, s, start>>
 D(b)    == <<"decide", b>>
 K(m)    == <<"learn", m>>
+Y(m)    == <<"early", m>>
 F(m)    == <<"fill", m>>
 X(m)    == <<"crash", m>>
 I(m)    == <<"install", m>>
@@ -45,6 +46,7 @@ Script ==
          \o Win("b", "a", 4) \o <<A("a", 4, 1, 1), A("b", 4, 1, 1), D(4)>>
     [] Scenario = "LiteralDecided" -> Stale \o Win("b", "a", 4)
     [] Scenario = "HoleByPresence" -> Stale \o <<K("a")>>
+    [] Scenario = "EarlyOverHole" -> Stale \o <<Y("a")>>
     [] Scenario = "ResetOnRestart" -> TwoOn("a", "b") \o <<A("b", 1, 1, 1)>> \o Win("c", "b", 2)
     \* a has slot 1 of ballot 2 filled, then joins ballot 2 at slot 2: slot 1 lies above the recovery end.
     [] Scenario = "DropAll" ->
@@ -134,6 +136,7 @@ Do(o) ==
     [] o[1] = "accept"   -> Accept(o[2], o[3], o[4], o[5])
     [] o[1] = "decide"   -> Decide(o[2])
     [] o[1] = "learn"    -> Learn(o[2])
+    [] o[1] = "early"    -> DecideEarly(o[2])
     [] o[1] = "fill"     -> Fill(o[2])
     [] o[1] = "fillAt"   -> Fill(o[2]) /\ decided'[o[2]] = o[3]
     [] o[1] = "fillFrom" -> FilledFrom(o[2], o[3])

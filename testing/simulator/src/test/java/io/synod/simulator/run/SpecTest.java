@@ -40,8 +40,8 @@ class SpecTest
     private static final int STEP = 5;
     /** Exhaustive too, and quick. */
     static final Set<String> SMALL = Set.of("base-2b1s", "base-xa-1s", "base-txn", "base-producers-2s");
-    private static final Set<String> EXHAUSTIVE =
-        Set.of("base-2b1s", "base-2b2s", "base-snap-2b1s", "base-xa-1s", "base-txn", "base-producers-2s");
+    private static final Set<String> EXHAUSTIVE = Set.of(
+        "base-2b1s", "base-2b2s", "base-snap-2b1s", "base-early-2b1s", "base-xa-1s", "base-txn", "base-producers-2s");
 
     private final List<SpecRun> runs = new ArrayList<>();
 
