@@ -16,7 +16,7 @@
       7. The bytes of each message are pinned by golden files. A change of them is an incompatible release.
 
     Members accept only the previous version and this one (docs/internals/peer-gate.md). Version 7 is that of 1.1.0.
-    Version 8 has the same messages. It tells peers that the sender can apply the entries and read the snapshots of 2.0.0.
+    Version 8 adds LeaderVote, and tells peers that the sender can apply the entries and read the snapshots of 2.0.0.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.synod.codecs.peer"
@@ -160,6 +160,12 @@
     <sbe:message name="Accepted" id="5" description="Phase 2b: a ballot's chain is durable up to a slot">
         <field name="ballot" id="1" type="Ballot" description="Of the chain: its member is the receiver"/>
         <field name="acceptedThrough" id="2" type="Slot" description="Inclusive"/>
+    </sbe:message>
+
+    <sbe:message name="LeaderVote" id="34" sinceVersion="8"
+                 description="Phase 2b of the leader: the receiver may count it, and decide before the leader does">
+        <field name="ballot" id="1" type="Ballot" description="The leader's: its member is the sender"/>
+        <field name="acceptedThrough" id="2" type="Slot" description="Its chain is durable up to here; inclusive"/>
     </sbe:message>
 
     <sbe:message name="Gap" id="6" description="Answers an accept that does not continue its stream">

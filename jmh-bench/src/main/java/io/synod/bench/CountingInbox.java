@@ -59,6 +59,12 @@ final class CountingInbox implements Inbox
     }
 
     @Override
+    public void onLeaderVote(final int from, final long ballot, final long acceptedThrough)
+    {
+        count++;
+    }
+
+    @Override
     public void onGap(final int from, final long ballot, final long expectedSlot, final boolean isReport)
     {
         count++;

@@ -21,7 +21,8 @@ import io.synod.transport.client.AnswerLimits;
  * decided. Runs on the replica thread.
  * <p>
  * A linearizable query is run <i>early</i>, while a quorum is confirming that this member still leads. Its answer is
- * withheld until the quorum has confirmed.
+ * withheld until the quorum has confirmed. If a follower may have decided more than this leader, the query waits
+ * instead.
  */
 final class PendingQueries
 {
@@ -167,6 +168,7 @@ final class PendingQueries
         }
         // The lease must be valid at a time after the queries arrived.
         final boolean isCovered = read > 0 && hasLease.getAsBoolean();
+        final long slot = replica.reads().slot();
         for (PendingQuery query = latest.poll(); query != null; query = latest.poll())
         {
             if (isCovered)
@@ -177,9 +179,11 @@ final class PendingQueries
             {
                 query.read = read;
                 query.ballot = replica.leaderBallot();
-                query.bytes.putLong(0, replica.decidedThrough());
+                query.bytes.putLong(0, slot);
                 unconfirmed.add(query);
-                query.isEarly = ready.isEmpty() && mailbox.inbox().putQuery(query.bytes);
+                // The applier must not wait for a slot that may never be decided.
+                query.isEarly =
+                    slot <= replica.decidedThrough() && ready.isEmpty() && mailbox.inbox().putQuery(query.bytes);
                 if (query.isEarly)
                 {
                     early.put(query.key(), query);
@@ -256,13 +260,13 @@ final class PendingQueries
         }
         else
         {
-            pass(query, query.bytes.getLong(0));
+            pass(query, Math.min(query.slot(), replica.decidedThrough()));
         }
     }
 
     private boolean isSettled(final PendingQuery query)
     {
-        return replica.reads().confirmed() >= query.read || !isStillLeader(query);
+        return !isStillLeader(query) || replica.reads().isReady(query.read, query.slot());
     }
 
     private boolean isStillLeader(final PendingQuery query)

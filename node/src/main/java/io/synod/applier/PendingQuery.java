@@ -58,6 +58,12 @@ final class PendingQuery
         return key(connectionId(), nonce());
     }
 
+    /** The slot that must be applied first. */
+    long slot()
+    {
+        return bytes.getLong(0);
+    }
+
     long connectionId()
     {
         return bytes.getLong(8);

@@ -97,6 +97,7 @@ final class ReplicaState
             decided -> ports.snapshot(SnapshotSections.newestLog(snapshots.store, 1, decided)),
             RestoreMark.read(config.directory()).nextSlot());
         replica.reads().leases(config.readLeaseNs());
+        replica.announceVotesWhen(member.wiring().level()::isCurrent);
         view = replica.view();
         history = new HistoryWatch(member, replica, identity);
         peerAdapter = history.adapter;
@@ -223,6 +224,9 @@ final class ReplicaState
         readWallClock();
         membership.work(nowNs);
         final int machineWork = machine.work(nowNs);
+        // At the durability "written", the leader's new entry is durable at once, and its vote joins the accept.
+        replica.closeBatch();
+        onDurable();
         final int replicaWork = machineWork +
             clock.run(replica, view, nowNs, service.connectionCount() > 0) +
             membership.carryOutOrders();

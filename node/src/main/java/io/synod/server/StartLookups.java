@@ -29,6 +29,7 @@ final class StartLookups
         private final TimeSearch search;
         /** The number of the linearizable read, which began at {@link #ballot}; 0 until it has begun. */
         private long read;
+        private long slot;
         private long ballot;
 
         private Lookup(final Connection connection, final long nonce, final String name, final TimeSearch search)
@@ -107,6 +108,7 @@ final class StartLookups
             return 0;
         }
         lookup.read = read;
+        lookup.slot = replica.reads().slot();
         return 1;
     }
 
@@ -116,7 +118,7 @@ final class StartLookups
         {
             return true;
         }
-        final boolean isConfirmed = lookup.read != 0 && replica.reads().confirmed() >= lookup.read;
+        final boolean isConfirmed = lookup.read != 0 && replica.reads().isReady(lookup.read, lookup.slot);
         if (isConfirmed)
         {
             lookup.connection.answers.sendStartFound(

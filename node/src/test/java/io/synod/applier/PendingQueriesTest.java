@@ -168,6 +168,34 @@ final class PendingQueriesTest
     }
 
     @Test
+    void aLinearizableQueryWaitsForASlotThatAFollowerHasDecidedFirst()
+    {
+        // given
+        leader.reads().leases(0);
+        leader.announceVotesWhen(() -> true);
+        final long slot = leader.tick();
+        cluster.step();
+        cluster.step();
+        assertEquals(slot, cluster.replica((leader.memberId() + 1) % 3).decidedThrough());
+        assertEquals(slot - 1, leader.decidedThrough());
+
+        // when
+        ask(1, AnswerLimits.LATEST, 8);
+        queries.begin();
+
+        // then
+        assertEquals(List.of(), taken(), "the slot may never be decided here");
+        run(SECOND_NS / 10);
+        final List<Long> slots = new ArrayList<>();
+        mailbox.inbox().readQueries((type, buffer, index, length) ->
+        {
+            slots.add(buffer.getLong(index));
+            return ControlledMessageHandler.Action.CONTINUE;
+        });
+        assertEquals(List.of(slot), slots);
+    }
+
+    @Test
     void anAnswerThatComesLaterIsSentAtOnce()
     {
         ask(1, AnswerLimits.LATEST, 8);

@@ -21,6 +21,7 @@ final class MessageRing
         ACCEPT,
         RE_ACCEPT,
         ACCEPTED,
+        LEADER_VOTE,
         GAP,
         REPORT,
         NACK,
@@ -93,6 +94,7 @@ final class MessageRing
             case ACCEPT -> inbox.onAccept(m.from, m.a, m.b, m.c, m.d, m.entry);
             case RE_ACCEPT -> inbox.onReAccept(m.from, m.a, m.b, m.c, m.d, m.entry);
             case ACCEPTED -> inbox.onAccepted(m.from, m.a, m.b);
+            case LEADER_VOTE -> inbox.onLeaderVote(m.from, m.a, m.b);
             case GAP -> inbox.onGap(m.from, m.a, m.b, false);
             case REPORT -> inbox.onGap(m.from, m.a, m.b, true);
             case NACK -> inbox.onNack(m.from, m.a, m.b);
@@ -169,6 +171,12 @@ final class MessageRing
         public boolean sendAccepted(final int to, final long ballot, final long acceptedThrough)
         {
             return post(Type.ACCEPTED, to, ballot, acceptedThrough);
+        }
+
+        @Override
+        public boolean sendLeaderVote(final int to, final long ballot, final long acceptedThrough)
+        {
+            return post(Type.LEADER_VOTE, to, ballot, acceptedThrough);
         }
 
         @Override

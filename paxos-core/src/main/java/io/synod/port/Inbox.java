@@ -22,6 +22,8 @@ public interface Inbox
 
     void onAccepted(int from, long ballot, long acceptedThrough);
 
+    void onLeaderVote(int from, long ballot, long acceptedThrough);
+
     void onGap(int from, long ballot, long expectedSlot, boolean isReport);
 
     void onNack(int from, long ballot, long promisedBallot);

@@ -35,6 +35,12 @@ public interface Outbox
     boolean sendAccepted(int to, long ballot, long acceptedThrough);
 
     /**
+     * Phase 2b of the leader itself: it has durably accepted its own proposals up to a slot. The peer may count this
+     * vote, so from now on the leader's reads must allow for decisions up to that slot.
+     */
+    boolean sendLeaderVote(int to, long ballot, long acceptedThrough);
+
+    /**
      * Tells a leader which slot this member needs next. It is sent after an accept has arrived out of order, and while
      * recovered slots are staged (stored, but not accepted until the leader's last recovered slot arrives). An {@code
      * expectedSlot} of {@code Slot.NONE} means that this member has nothing from the leader's stream. If {@code

@@ -101,6 +101,16 @@ final class CheckedInbox implements Inbox
     }
 
     @Override
+    public void onLeaderVote(final int from, final long ballot, final long acceptedThrough)
+    {
+        check.votesOf(from).onAccepted(ballot, acceptedThrough);
+        if (check.admits(from))
+        {
+            replica.onLeaderVote(from, ballot, acceptedThrough);
+        }
+    }
+
+    @Override
     public void onGap(final int from, final long ballot, final long expectedSlot, final boolean isReport)
     {
         if (check.admits(from))

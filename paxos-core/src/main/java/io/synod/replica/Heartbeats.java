@@ -147,7 +147,7 @@ final class Heartbeats extends ReplicaPart
         }
     }
 
-    /** Sends the heartbeats that are due. Returns 0 if none was sent and no decision is left for the next call. */
+    /** Sends the heartbeats that are due. Returns 0 if none was sent and no decision is left for a later call. */
     int work()
     {
         final long nowNs = step.nowNs();
@@ -178,9 +178,10 @@ final class Heartbeats extends ReplicaPart
         {
             answerRound();
         }
-        final int left = memberRole.role() == Role.LEADER && log.decidedThrough() > decidedThrough ? 1 : 0;
+        final boolean isLeft = memberRole.isLeader() &&
+            (log.decidedThrough() > decidedThrough || leader.streams.isHoldingDecision(leader.pipeline));
         decidedThrough = log.decidedThrough();
-        return left + (due == MemberSet.EMPTY ? 0 : send());
+        return (isLeft ? 1 : 0) + (due == MemberSet.EMPTY ? 0 : send());
     }
 
     /** Answers at once when the leader starts a round to confirm its leadership, because reads are waiting. */

@@ -34,7 +34,7 @@ final class Leader extends ReplicaPart
     private final Limits limits;
     final Proposer proposer;
     final Pipeline pipeline;
-    private final PeerStreams streams;
+    final PeerStreams streams;
     private final MembershipRules rules;
     final PositionRules positions;
     private final StartRules starts;
@@ -50,7 +50,7 @@ final class Leader extends ReplicaPart
     private boolean isDecisionDelayed;
     private boolean isHandOverAutomatic;
 
-    Leader(final ReplicaPart replica, final long restoredSlot)
+    Leader(final ReplicaPart replica, final EarlyDecisions early, final long restoredSlot)
     {
         super(replica);
         this.restoredSlot = restoredSlot;
@@ -58,7 +58,7 @@ final class Leader extends ReplicaPart
         proposer = new Proposer(journal, limits, membership);
         pipeline = new Pipeline(membership, limits);
         handOver = new HandOver(config.timing());
-        streams = new PeerStreams(this);
+        streams = new PeerStreams(this, early);
         rules = new MembershipRules(config, membership, step, links);
         positions = new PositionRules(log.positions, pipeline, this::proposePosition);
         starts = new StartRules(journal, log.positions, pipeline, proposer);

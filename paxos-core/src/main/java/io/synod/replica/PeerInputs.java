@@ -22,6 +22,7 @@ final class PeerInputs extends ReplicaPart implements Inbox
     private final Follower follower;
     private final Candidate candidate;
     private final Leader leader;
+    private final EarlyDecisions early;
     private final Heartbeats heartbeats;
 
     PeerInputs(
@@ -32,6 +33,7 @@ final class PeerInputs extends ReplicaPart implements Inbox
         final Follower follower,
         final Candidate candidate,
         final Leader leader,
+        final EarlyDecisions early,
         final Heartbeats heartbeats)
     {
         super(replica);
@@ -41,6 +43,7 @@ final class PeerInputs extends ReplicaPart implements Inbox
         this.follower = follower;
         this.candidate = candidate;
         this.leader = leader;
+        this.early = early;
         this.heartbeats = heartbeats;
     }
 
@@ -112,6 +115,17 @@ final class PeerInputs extends ReplicaPart implements Inbox
         if (!ignoresStranger(from) && leadsAt(ballot))
         {
             leader.onAccepted(from, acceptedThrough);
+        }
+        step.end();
+    }
+
+    @Override
+    public void onLeaderVote(final int from, final long ballot, final long acceptedThrough)
+    {
+        leader.beginInput();
+        if (!ignoresProposer(from, ballot))
+        {
+            early.onLeaderVote(ballot, acceptedThrough);
         }
         step.end();
     }

@@ -16,12 +16,14 @@ final class PeerStreams extends ReplicaPart
     private static final PeerCursor[] NONE = {};
 
     private final PeerCursor[] cursorOf = new PeerCursor[Ballot.MAX_MEMBER_ID + 1];
+    private final EarlyDecisions early;
     private PeerCursor[] cursors = NONE;
     private int epoch;
 
-    PeerStreams(final ReplicaPart replica)
+    PeerStreams(final ReplicaPart replica, final EarlyDecisions early)
     {
         super(replica);
+        this.early = early;
     }
 
     void start(final long fromSlot)
@@ -58,12 +60,68 @@ final class PeerStreams extends ReplicaPart
 
     int send(final Pipeline pipeline, final Campaign campaign)
     {
+        final long ownThrough = pipeline.acceptedThrough(memberId);
         int sent = 0;
         for (final PeerCursor cursor : cursors)
         {
             sent += cursor.send(pipeline, campaign, step.nowNs());
+            if (cursor.isVoteDue(ownThrough, pipeline.decidedThrough()) && early.checkMayAnnounce(cursor.peer()))
+            {
+                sent += cursor.sendVote(pipeline.ballot(), ownThrough);
+            }
         }
         return sent;
+    }
+
+    /**
+     * Whether a decision waits briefly for an accept to carry it, while no vote is in flight that would wake this
+     * leader. The thread must not sleep then, because its shortest sleep is ten times that wait.
+     */
+    boolean isHoldingDecision(final Pipeline pipeline)
+    {
+        if (pipeline.decidedThrough() < pipeline.proposedThrough())
+        {
+            return false;
+        }
+        for (final PeerCursor cursor : cursors)
+        {
+            if (cursor.isDecidedHeld(pipeline.decidedThrough(), step.nowNs()))
+            {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The last slot that a peer may have decided by counting this leader's vote. */
+    long announcedThrough()
+    {
+        long through = Slot.NONE;
+        for (final PeerCursor cursor : cursors)
+        {
+            through = Math.max(through, cursor.announcedThrough());
+        }
+        return through;
+    }
+
+    /**
+     * Whether no peer had decided more than this leader has now, when a read round began. Each peer that has a vote for
+     * an undecided slot must have answered the round without having accepted that slot. Its {@code decidedThrough}
+     * would prove nothing, because a restart lowers it.
+     */
+    boolean isNoneAhead(final Pipeline pipeline, final long round)
+    {
+        final long answered = links.confirming(pipeline.ballot(), round);
+        for (final PeerCursor cursor : cursors)
+        {
+            final boolean lacksSlot = MemberSet.contains(answered, cursor.peer()) &&
+                links.acceptedThroughAt(cursor.peer(), pipeline.ballot()) <= pipeline.decidedThrough();
+            if (cursor.announcedThrough() > pipeline.decidedThrough() && !lacksSlot)
+            {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Whether all reachable peers have acknowledged everything in their streams. */

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.replica;
 
+import java.util.function.BooleanSupplier;
+
 import org.agrona.DirectBuffer;
 
 import io.synod.annotation.Internal;
@@ -47,6 +49,7 @@ public final class Replica extends ReplicaPart
     private final FillSource fillSource;
     private final EntryRepair repair;
     private final Follower follower;
+    private final EarlyDecisions early;
     private final Leader leader;
     private final ListOffers lists;
     private final MemberRole memberRole;
@@ -96,14 +99,16 @@ public final class Replica extends ReplicaPart
         repair = new EntryRepair(this);
         follower = new Follower(this);
         final Candidate candidate = new Candidate(this);
-        leader = new Leader(this, restoredSlot);
+        early = new EarlyDecisions(this);
+        leader = new Leader(this, early, restoredSlot);
         lists = new ListOffers(leader);
         memberRole = new MemberRole(this, follower, candidate, leader, repair);
         final ReadRounds rounds =
             new ReadRounds(memberId, membership, links, lease, config.timing().heartbeatIntervalNs());
         heartbeats = new Heartbeats(this, memberRole, leader, rounds, fillSource);
         reads = new ReplicaReads(memberRole, leader, rounds, lease);
-        peerInputs = new PeerInputs(this, fillSource, repair, memberRole, follower, candidate, leader, heartbeats);
+        peerInputs =
+            new PeerInputs(this, fillSource, repair, memberRole, follower, candidate, leader, early, heartbeats);
         rest = new IdleDeadline(this, memberRole, leader, heartbeats);
         snapshots = new ReplicaSnapshots(this, memberRole, leader);
     }
@@ -154,6 +159,21 @@ public final class Replica extends ReplicaPart
     }
 
     /**
+     * Lets this member announce its votes as a leader, so that followers can decide with them, whenever {@code
+     * isUnderstood} is true. That must mean that all members know the message. By default, it announces none.
+     */
+    public void announceVotesWhen(final BooleanSupplier isUnderstood)
+    {
+        early.enableWhen(isUnderstood);
+    }
+
+    /** Whether this member is a follower that decides with its leader's vote, and so no later than the leader. */
+    public boolean decidesEarly()
+    {
+        return role() == Role.FOLLOWER && early.isExpected();
+    }
+
+    /**
      * Lets node-wide {@link Pulses} replace unchanged heartbeats. All members must enable this. Call it
      * before the first input.
      */
@@ -187,6 +207,17 @@ public final class Replica extends ReplicaPart
     {
         leader.beginInput();
         log.gate.onDurable(position);
+        early.decide();
+        step.end();
+    }
+
+    /**
+     * Proposes the open batch, if there is one. If appended records count as durable at once, call this and {@link
+     * #onDurable} before {@link #doWork}, so that the leader's vote is sent together with the entry.
+     */
+    public void closeBatch()
+    {
+        leader.beginInput();
         step.end();
     }
 

@@ -41,11 +41,9 @@ public final class ReplicaReads
     }
 
     /**
-     * Starts a read, and returns the number of the heartbeat round that must confirm this member's leadership.
-     * Everything acknowledged to any client so far is in the slots up to the current {@link Replica#decidedThrough()}.
-     * The read may be served from that state once {@link #confirmed()} reaches the round while this member still leads
-     * at the same ballot. On failure, returns a {@link Proposal} code: {@code WINDOW_FULL} if this leader does not know
-     * yet what earlier leaders decided.
+     * Starts a read, and returns the number of the heartbeat round that must confirm this member's leadership. Note
+     * {@link #slot()} at the same time, and wait for {@link #isReady}. On failure, returns a {@link Proposal} code:
+     * {@code WINDOW_FULL} if this leader does not know yet what earlier leaders decided.
      */
     public long start()
     {
@@ -57,7 +55,27 @@ public final class ReplicaReads
     }
 
     /**
-     * Whether a lease allows a read to be served immediately. If not, the read must wait for {@link #confirmed()}.
+     * The last slot that any member may know to be decided, unless there is a later leader. It can be above {@link
+     * Replica#decidedThrough()}, because followers count this leader's vote.
+     */
+    public long slot()
+    {
+        return Math.max(leader.pipeline.decidedThrough(), leader.streams.announcedThrough());
+    }
+
+    /**
+     * Whether a read may be served from the state at its slot, or at {@link Replica#decidedThrough()} if that is lower.
+     * The result is valid only while this member leads at the ballot at which the read began.
+     */
+    public boolean isReady(final long round, final long slot)
+    {
+        // On full disks the slot may never be decided. The followers then show that they have not decided it either.
+        return confirmed() >= round &&
+            (leader.pipeline.decidedThrough() >= slot || leader.streams.isNoneAhead(leader.pipeline, round));
+    }
+
+    /**
+     * Whether a lease allows a read to be served immediately. If not, the read must wait for {@link #isReady}.
      * {@code nowNs} must be read from the replica's clock after the read arrived.
      */
     public boolean isCovered(final long nowNs)

@@ -89,6 +89,19 @@ public final class Learner
     }
 
     /**
+     * Like {@link #advanceTo}, but also stops before a membership entry. Use it if votes were counted by the current
+     * membership, whose quorums do not apply after such an entry.
+     */
+    public void advanceBeforeMembership(final long slot)
+    {
+        while (decidedThrough < slot && journal.read(decidedThrough + 1, scratch) &&
+            scratch.kind() != EntryKind.MEMBERSHIP)
+        {
+            learn(decidedThrough + 1);
+        }
+    }
+
+    /**
      * Returns the last slot that this member may treat as decided, given a leader's {@code decidedThrough}. Only the
      * acceptor's <em>chain</em>, its consecutive slots at the leader's ballot, is known to have the leader's values. If
      * slots before the chain are missing (a <em>hole</em>), no progress is possible, even if the journal has older

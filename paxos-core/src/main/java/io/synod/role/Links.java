@@ -229,6 +229,12 @@ public final class Links
         return acceptedThroughs[peer];
     }
 
+    /** The last slot that a peer has accepted at a ballot; {@link Slot#NONE} if its chain is at another one. */
+    public long acceptedThroughAt(final int peer, final long ballot)
+    {
+        return chainBallots[peer] == ballot ? acceptedThroughs[peer] : Slot.NONE;
+    }
+
     /** The {@link MemberSet} of members that a peer hears, according to its last heartbeat. */
     public long heardBy(final int peer)
     {

@@ -47,6 +47,8 @@ public final class PeerCursor
     /** The slot that the peer needs next, according to its last response. Slots from here to nextSlot are in flight. */
     private long expectedSlot;
     private long sentDecided;
+    /** The highest vote of the leader that the peer was sent, and with which it can decide by itself. */
+    private long announcedThrough;
     private long sentNs;
     private long progressNs;
     private int gapCount;
@@ -104,6 +106,7 @@ public final class PeerCursor
     {
         ackedThrough = Slot.NONE;
         sentDecided = Slot.NONE;
+        announcedThrough = Slot.NONE;
         sentNs = nowNs;
         rewoundNs = Long.MIN_VALUE / 2;
         isProbing = false;
@@ -217,13 +220,48 @@ public final class PeerCursor
         return sent;
     }
 
+    /** Whether the leader's durable vote covers a slot that the peer was sent, and cannot decide yet. */
+    public boolean isVoteDue(final long ownThrough, final long decidedThrough)
+    {
+        return Math.min(ownThrough, nextSlot - 1) > Math.max(announcedThrough, decidedThrough);
+    }
+
+    /** Announces the leader's durable vote for the slots that the peer was sent. Returns 0 under back pressure. */
+    public int sendVote(final long ballot, final long ownThrough)
+    {
+        final long through = Math.min(ownThrough, nextSlot - 1);
+        if (!outbox.sendLeaderVote(peer, ballot, through))
+        {
+            return 0;
+        }
+        announcedThrough = through;
+        return 1;
+    }
+
+    public long announcedThrough()
+    {
+        return announcedThrough;
+    }
+
+    /** Whether {@link #isDecidedUnsent} is only waiting for its time. */
+    public boolean isDecidedHeld(final long decidedThrough, final long nowNs)
+    {
+        return isUninformed(decidedThrough) && nowNs - sentNs < LONE_DECIDED_NS;
+    }
+
+    /** Whether the peer has been sent neither a decision nor the vote with which it can decide by itself. */
+    private boolean isUninformed(final long decidedThrough)
+    {
+        return Math.max(sentDecided, announcedThrough) < decidedThrough;
+    }
+
     /**
      * Whether a heartbeat must carry {@code decidedThrough} to the peer. The next accept usually carries it, so this is
      * true only after no accept has been sent for {@code LONE_DECIDED_NS}.
      */
     public boolean isDecidedUnsent(final long decidedThrough, final long nowNs)
     {
-        return sentDecided < decidedThrough && nowNs - sentNs >= LONE_DECIDED_NS;
+        return isUninformed(decidedThrough) && nowNs - sentNs >= LONE_DECIDED_NS;
     }
 
     /** Whether the peer has acknowledged its whole stream. */
@@ -235,6 +273,11 @@ public final class PeerCursor
     public void sentDecided(final long decidedThrough)
     {
         sentDecided = decidedThrough;
+    }
+
+    public int peer()
+    {
+        return peer;
     }
 
     public long nextSlot()

@@ -43,7 +43,7 @@ final class BatchEndTest
         "decidedSequence", "sessions", "positions", "snapshots", "reads", "unneededThrough", "ignored", "view",
         "timeNs", "isJournalFull", "roleCause", "onTraffic", "applicationReady", "enableStandingHeartbeats", "restNs",
         "campaignSoon", "treatDemotionsAsRemovals", "timeSettled", "useGraceOf", "awaitedPeers", "pollGap",
-        "substituteFor");
+        "substituteFor", "announceVotesWhen", "decidesEarly");
 
     private static final Set<String> OFFERS = Set.of("offer", "offerPacked", "offerRun", "refuse");
 

@@ -69,6 +69,26 @@ final class LoneDecisionTest
             "accept -> 1 1.0 slot 4 chain from 1 recoveryEnd 0 decided 3"), outbox.take());
     }
 
+    @Test
+    void theLeaderReportsWorkUntilAFastDecisionIsSent()
+    {
+        offer(1);
+        step();
+        outbox.take();
+        leader.onDurable(journal.tailPosition());
+
+        // The thread would sleep for a millisecond after a step without work.
+        final long sentNs = nowNs;
+        do
+        {
+            nowNs += 10_000;
+        }
+        while (leader.doWork(nowNs, nowNs) > 0);
+
+        assertEquals(List.of("heartbeat -> 1 leader 1.0 decided 3"), outbox.take());
+        assertEquals(110_000, nowNs - sentNs);
+    }
+
     private void decide()
     {
         leader.onDurable(journal.tailPosition());

@@ -254,6 +254,12 @@ public final class DirectCluster
         }
 
         @Override
+        public boolean sendLeaderVote(final int to, final long ballot, final long acceptedThrough)
+        {
+            return post(to, inbox -> inbox.onLeaderVote(from, ballot, acceptedThrough));
+        }
+
+        @Override
         public boolean sendGap(final int to, final long ballot, final long expectedSlot, final boolean isReport)
         {
             return post(to, inbox -> inbox.onGap(from, ballot, expectedSlot, isReport));

@@ -97,6 +97,12 @@ public final class RecordingOutbox implements Outbox
     }
 
     @Override
+    public boolean sendLeaderVote(final int to, final long ballot, final long acceptedThrough)
+    {
+        return add("leader vote -> %d %s through %d", to, Ballot.toString(ballot), acceptedThrough);
+    }
+
+    @Override
     public boolean sendGap(final int to, final long ballot, final long expectedSlot, final boolean isReport)
     {
         return add("gap -> %d %s expected %d", to, Ballot.toString(ballot), expectedSlot);

@@ -8,6 +8,7 @@ import io.synod.codecs.peer.FillDecoder;
 import io.synod.codecs.peer.GapDecoder;
 import io.synod.codecs.peer.HandOverDecoder;
 import io.synod.codecs.peer.HeartbeatDecoder;
+import io.synod.codecs.peer.LeaderVoteDecoder;
 import io.synod.codecs.peer.NackDecoder;
 import io.synod.codecs.peer.PrepareDecoder;
 import io.synod.codecs.peer.PromiseDecoder;
@@ -31,6 +32,7 @@ final class MessageReader
     private final AcceptDecoder accept = new AcceptDecoder();
     private final ReAcceptDecoder reAccept = new ReAcceptDecoder();
     private final AcceptedDecoder accepted = new AcceptedDecoder();
+    private final LeaderVoteDecoder leaderVote = new LeaderVoteDecoder();
     private final GapDecoder gap = new GapDecoder();
     private final NackDecoder nack = new NackDecoder();
     private final HeartbeatDecoder heartbeat = new HeartbeatDecoder();
@@ -61,6 +63,7 @@ final class MessageReader
             case AcceptDecoder.TEMPLATE_ID -> onAccept(frame, from);
             case ReAcceptDecoder.TEMPLATE_ID -> onReAccept(frame, from);
             case AcceptedDecoder.TEMPLATE_ID -> onAccepted(frame, from);
+            case LeaderVoteDecoder.TEMPLATE_ID -> onLeaderVote(frame, from);
             case GapDecoder.TEMPLATE_ID -> onGap(frame, from);
             case NackDecoder.TEMPLATE_ID -> onNack(frame, from);
             case HeartbeatDecoder.TEMPLATE_ID -> onPlainHeartbeat(frame, from);
@@ -162,6 +165,24 @@ final class MessageReader
             return FrameError.SLOT;
         }
         inbox.onAccepted(from, ballot, acceptedThrough);
+        return FrameError.NONE;
+    }
+
+    private FrameError onLeaderVote(final FrameLayout frame, final int from)
+    {
+        leaderVote.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
+        final long ballot = leaderVote.ballot();
+        final FrameError owned = FieldRules.checkOwned(ballot, from);
+        if (owned != FrameError.NONE)
+        {
+            return owned;
+        }
+        final long acceptedThrough = leaderVote.acceptedThrough();
+        if (!FieldRules.isSlot(acceptedThrough))
+        {
+            return FrameError.SLOT;
+        }
+        inbox.onLeaderVote(from, ballot, acceptedThrough);
         return FrameError.NONE;
     }
 

@@ -10,6 +10,7 @@ import io.synod.codecs.peer.FillEncoder;
 import io.synod.codecs.peer.GapEncoder;
 import io.synod.codecs.peer.HandOverEncoder;
 import io.synod.codecs.peer.HeartbeatEncoder;
+import io.synod.codecs.peer.LeaderVoteEncoder;
 import io.synod.codecs.peer.NackEncoder;
 import io.synod.codecs.peer.PrepareEncoder;
 import io.synod.codecs.peer.PromiseEncoder;
@@ -28,6 +29,7 @@ public final class PeerEncoder implements Outbox
     private final AcceptEncoder accept = new AcceptEncoder();
     private final ReAcceptEncoder reAccept = new ReAcceptEncoder();
     private final AcceptedEncoder accepted = new AcceptedEncoder();
+    private final LeaderVoteEncoder leaderVote = new LeaderVoteEncoder();
     private final GapEncoder gap = new GapEncoder();
     private final NackEncoder nack = new NackEncoder();
     private final HeartbeatEncoder heartbeatEncoder = new HeartbeatEncoder();
@@ -127,6 +129,15 @@ public final class PeerEncoder implements Outbox
             .ballot(ballot)
             .acceptedThrough(acceptedThrough);
         return head.to(to).send(AcceptedEncoder.TEMPLATE_ID, AcceptedEncoder.BLOCK_LENGTH, accepted.limit());
+    }
+
+    @Override
+    public boolean sendLeaderVote(final int to, final long ballot, final long acceptedThrough)
+    {
+        leaderVote.wrap(buffer, FrameHead.BLOCK)
+            .ballot(ballot)
+            .acceptedThrough(acceptedThrough);
+        return head.to(to).send(LeaderVoteEncoder.TEMPLATE_ID, LeaderVoteEncoder.BLOCK_LENGTH, leaderVote.limit());
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.synod.codecs.peer.HeartbeatDecoder;
 import io.synod.codecs.peer.HelloDecoder;
 import io.synod.codecs.peer.HistoryQueryDecoder;
 import io.synod.codecs.peer.HistoryReportDecoder;
+import io.synod.codecs.peer.LeaderVoteDecoder;
 import io.synod.codecs.peer.NackDecoder;
 import io.synod.codecs.peer.NodeStateDecoder;
 import io.synod.codecs.peer.OwnVoteDecoder;
@@ -50,6 +51,7 @@ final class PeerFormats
         .withBody(AcceptDecoder.TEMPLATE_ID, AcceptDecoder.BLOCK_LENGTH)
         .with(ReAcceptDecoder.TEMPLATE_ID, ReAcceptDecoder.BLOCK_LENGTH)
         .with(AcceptedDecoder.TEMPLATE_ID, AcceptedDecoder.BLOCK_LENGTH)
+        .with(LeaderVoteDecoder.TEMPLATE_ID, LeaderVoteDecoder.BLOCK_LENGTH)
         .with(GapDecoder.TEMPLATE_ID, GapDecoder.BLOCK_LENGTH)
         .with(NackDecoder.TEMPLATE_ID, NackDecoder.BLOCK_LENGTH)
         .with(HeartbeatDecoder.TEMPLATE_ID, HeartbeatDecoder.BLOCK_LENGTH)

@@ -24,6 +24,7 @@ enum Message
     ACCEPT_NO_OP,
     RE_ACCEPT,
     ACCEPTED,
+    LEADER_VOTE,
     GAP,
     GAP_REPORT,
     NACK,
@@ -50,6 +51,7 @@ enum Message
             case ACCEPT_NO_OP -> outbox.sendAccept(Frames.RECEIVER, theirs(5), 12, 14, 16, noOp());
             case RE_ACCEPT -> outbox.sendReAccept(Frames.RECEIVER, theirs(5), 12, 14, 11, batch().slot(13));
             case ACCEPTED -> outbox.sendAccepted(Frames.RECEIVER, ours(6), 21);
+            case LEADER_VOTE -> outbox.sendLeaderVote(Frames.RECEIVER, theirs(5), 21);
             case GAP -> outbox.sendGap(Frames.RECEIVER, ours(6), 0, false);
             case GAP_REPORT -> outbox.sendGap(Frames.RECEIVER, ours(6), 13, true);
             case NACK -> outbox.sendNack(Frames.RECEIVER, ours(6), theirs(9));

@@ -173,6 +173,14 @@ final class RangeInbox implements Inbox
     }
 
     @Override
+    public void onLeaderVote(final int from, final long ballot, final long acceptedThrough)
+    {
+        called(from);
+        isOwned(ballot, from);
+        isSlot(acceptedThrough);
+    }
+
+    @Override
     public void onGap(final int from, final long ballot, final long expectedSlot, final boolean isReport)
     {
         called(from);

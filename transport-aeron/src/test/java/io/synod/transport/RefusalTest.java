@@ -164,6 +164,8 @@ class RefusalTest
                 outbox -> outbox.sendReAccept(TO, OURS, 1, 0, 0, entry)),
             message(FrameError.BALLOT_OWNER, "hand-over at another's",
                 outbox -> outbox.sendHandOver(TO, OURS, false)),
+            message(FrameError.BALLOT_OWNER, "leader's vote at another's",
+                outbox -> outbox.sendLeaderVote(TO, OURS, 1)),
             message(FrameError.BALLOT_OWNER, "promise for another's",
                 outbox -> outbox.sendPromise(TO, THEIRS, Message.part(1))),
             message(FrameError.BALLOT_OWNER, "accepted for another's", outbox -> outbox.sendAccepted(TO, THEIRS, 1)),
@@ -182,6 +184,7 @@ class RefusalTest
         final Entry entry = Message.batch();
         return List.of(
             message(FrameError.SLOT, "prepare from none", outbox -> outbox.sendPrepare(TO, THEIRS, 0)),
+            message(FrameError.SLOT, "leader's vote for none", outbox -> outbox.sendLeaderVote(TO, THEIRS, 0)),
             message(FrameError.SLOT, "accept from none", outbox -> outbox.sendAccept(TO, THEIRS, 0, 0, 0, entry)),
             message(FrameError.SLOT, "re-accept fenced below none",
                 outbox -> outbox.sendReAccept(TO, THEIRS, 1, -1, 0, entry)),

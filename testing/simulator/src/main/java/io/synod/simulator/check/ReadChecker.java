@@ -35,18 +35,19 @@ public final class ReadChecker
         {
             read = 0;
         }
-        if (read > 0 && replica.reads().confirmed() >= read)
+        if (read > 0 && replica.reads().isReady(read, slot))
         {
-            Violation.check(slot >= knownBefore, "I18",
+            final long servedSlot = Math.min(slot, replica.decidedThrough());
+            Violation.check(servedSlot >= knownBefore, "I18",
                 "member {} at ballot {} served a read from slot {}, but slot {} was decided before the read began",
-                memberId, ballot, slot, knownBefore);
+                memberId, ballot, servedSlot, knownBefore);
             read = 0;
         }
         if (read <= 0)
         {
             read = replica.reads().start();
             ballot = replica.leaderBallot();
-            slot = replica.decidedThrough();
+            slot = replica.reads().slot();
             knownBefore = chosen.decidedThrough();
         }
     }

@@ -77,6 +77,15 @@ public record SpyOutbox(
     }
 
     @Override
+    public boolean sendLeaderVote(final int to, final long ballot, final long acceptedThrough)
+    {
+        crashPoint.onCall();
+        checker.onSendAccepted(ballot, acceptedThrough);
+        checker.checkReadable(ballot, acceptedThrough, journal);
+        return outbox.sendLeaderVote(to, ballot, acceptedThrough);
+    }
+
+    @Override
     public boolean sendGap(final int to, final long ballot, final long expectedSlot, final boolean isReport)
     {
         crashPoint.onCall();

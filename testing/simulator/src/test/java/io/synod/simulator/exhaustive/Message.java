@@ -33,6 +33,7 @@ record Message(
         ACCEPT,
         RE_ACCEPT,
         ACCEPTED,
+        LEADER_VOTE,
         GAP,
         NACK,
         HEARTBEAT,
@@ -51,6 +52,7 @@ record Message(
             case ACCEPT -> inbox.onAccept(from, ballot, first, second, third, Copies.of(entry));
             case RE_ACCEPT -> inbox.onReAccept(from, ballot, first, second, third, Copies.of(entry).noBody());
             case ACCEPTED -> inbox.onAccepted(from, ballot, first);
+            case LEADER_VOTE -> inbox.onLeaderVote(from, ballot, first);
             case GAP -> inbox.onGap(from, ballot, first, second != 0);
             case NACK -> inbox.onNack(from, ballot, first);
             case HEARTBEAT -> inbox.onHeartbeat(from, heartbeat);
@@ -73,7 +75,7 @@ record Message(
             case ACCEPT, RE_ACCEPT -> head + " chainFrom " + first + " recoveryEnd " + second + " decided " + third +
                 " " +
                 entry;
-            case ACCEPTED -> head + " through " + first;
+            case ACCEPTED, LEADER_VOTE -> head + " through " + first;
             case GAP -> head + " expects " + first;
             case NACK -> head + " promised " + Ballot.toString(first);
             case HEARTBEAT -> kind + " from " + from + " promised " + Ballot.toString(heartbeat.promisedBallot()) +

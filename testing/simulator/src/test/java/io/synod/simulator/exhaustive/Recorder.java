@@ -127,6 +127,13 @@ final class Recorder implements Outbox
     }
 
     @Override
+    public boolean sendLeaderVote(final int to, final long ballot, final long acceptedThrough)
+    {
+        checker.onSendAccepted(ballot, acceptedThrough);
+        return add(Message.Kind.LEADER_VOTE, to, ballot, acceptedThrough, 0, 0);
+    }
+
+    @Override
     public boolean sendGap(final int to, final long ballot, final long expectedSlot, final boolean isReport)
     {
         return add(Message.Kind.GAP, to, ballot, expectedSlot, isReport ? 1 : 0, 0);

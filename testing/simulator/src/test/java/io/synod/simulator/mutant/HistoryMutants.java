@@ -16,7 +16,9 @@ final class HistoryMutants
 
     static final List<Mutant> OF_REPLICAS = List.of(
         Mutant.of("A follower's acknowledgement is not noted", "14.1", INBOX,
-            "check.votesOf(from).onAccepted(ballot, acceptedThrough);", ""),
+            "check.votesOf(from).onAccepted(ballot, acceptedThrough);\n        if (check.admits(from))\n        {\n" +
+                "            replica.onAccepted(",
+            "if (check.admits(from))\n        {\n            replica.onAccepted("),
         Mutant.of("A peer's promise is not noted", "14.1", CHECK,
             "votes.promisedBallot() > log.acceptor.promisedBallot()", "false"),
         Mutant.of("A leader keeps its own votes to itself", "14.1", OWN, "unreported = membership.peersOf(memberId);",

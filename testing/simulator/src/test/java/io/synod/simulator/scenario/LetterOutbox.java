@@ -104,6 +104,14 @@ final class LetterOutbox implements Outbox
     }
 
     @Override
+    public boolean sendLeaderVote(final int to, final long ballot, final long acceptedThrough)
+    {
+        vouching.onSendAccepted(ballot, acceptedThrough);
+        return post(to, "leader-vote", Names.ofBallot(ballot) + " through=" + acceptedThrough,
+            inbox -> inbox.onLeaderVote(from, ballot, acceptedThrough));
+    }
+
+    @Override
     public boolean sendGap(final int to, final long ballot, final long expectedSlot, final boolean isReport)
     {
         return post(to, "gap", Names.ofBallot(ballot) + " expected=" + expectedSlot,
