@@ -109,14 +109,10 @@ public final class NapIdleStrategy implements IdleStrategy
         activeNs = wasActive ? nowNs : activeNs;
         wasActive = false;
         final long quietNs = nowNs - activeNs;
-        if (sleeper.isPrepared())
+        if (sleeper.isPrepared() || !yieldUntilWoken(quietNs, nowNs) && tryAnnounceSleep())
         {
             sleeper.sleep(Math.max(sleepNs, Math.min(restNs, quietNs)));
             sleepNs = Math.min(2 * sleepNs, maxSleepNs);
-        }
-        else if (quietNs >= QUIET_NS || shortWaits < SHORT_WAITS || !yieldUntilWoken(nowNs))
-        {
-            sleeper.prepare();
         }
         waitedNs = clock.nanoTime() - idleSinceNs;
     }
@@ -140,8 +136,12 @@ public final class NapIdleStrategy implements IdleStrategy
      * Returns true when there may be work, and false if the thread should sleep instead. Asking the sleeper between two
      * yields costs less than a duty cycle, which visits every stream and replica.
      */
-    private boolean yieldUntilWoken(final long nowNs)
+    private boolean yieldUntilWoken(final long quietNs, final long nowNs)
     {
+        if (quietNs >= QUIET_NS || shortWaits < SHORT_WAITS)
+        {
+            return false;
+        }
         long startNs = nowNs;
         while (yields < maxYields && startNs - noYieldUntilNs >= 0)
         {
@@ -158,12 +158,21 @@ public final class NapIdleStrategy implements IdleStrategy
         return false;
     }
 
+    /** Returns false if the thread must look for work once more, because a wake-up may have come just before. */
+    private boolean tryAnnounceSleep()
+    {
+        sleeper.prepare();
+        return !sleeper.takeWakeUp();
+    }
+
     @Override
     public void reset()
     {
         yields = 0;
         sleepNs = Math.min(FIRST_SLEEP_NS, maxSleepNs);
         sleeper.cancel();
+        // The next step finds the work of the wake-ups so far.
+        sleeper.takeWakeUp();
     }
 
     /** Wakes the thread. Any other thread may call this, after it has published the work. */

@@ -39,6 +39,12 @@ public class Sleeper
         return true;
     }
 
+    /** Returns false if it is known that {@link #wake} has not been called since the last call. */
+    boolean takeWakeUp()
+    {
+        return true;
+    }
+
     /** Cancels an announced sleep, because the thread has found work. */
     public final void cancel()
     {
@@ -55,6 +61,7 @@ public class Sleeper
     {
         // With this memory barrier, a thread that is just announcing its sleep either sees the work, or is seen here.
         VarHandle.fullFence();
+        recordWakeUp();
         final Thread sleeping = thread;
         if (sleeping == Thread.currentThread())
         {
@@ -65,6 +72,12 @@ public class Sleeper
         {
             unpark(sleeping);
         }
+    }
+
+    /** Records a call of {@link #wake} for {@link #takeWakeUp}. */
+    void recordWakeUp()
+    {
+        // This class keeps no record.
     }
 
     /** Ends a thread's current sleep, or its next sleep if it is awake. */

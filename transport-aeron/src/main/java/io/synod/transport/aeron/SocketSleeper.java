@@ -3,6 +3,7 @@ package io.synod.transport.aeron;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.invoke.VarHandle;
 import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
@@ -31,7 +32,7 @@ final class SocketSleeper extends Sleeper implements SocketWatcher, AutoCloseabl
     final Sleepers localClients = new Sleepers();
     /** Whether a sleep or {@link #pollWakeUp} has just updated the readiness flags. */
     private boolean hasJustSlept;
-    private volatile boolean isWoken;
+    private volatile boolean isWoken = true;
 
     @Override
     public ReadyFlag register(final DatagramChannel socket)
@@ -65,9 +66,8 @@ final class SocketSleeper extends Sleeper implements SocketWatcher, AutoCloseabl
     @Override
     boolean pollWakeUp()
     {
-        if (isWoken)
+        if (takeWakeUp())
         {
-            isWoken = false;
             return true;
         }
         hasJustSlept = select(arrivals, 0) > 0;
@@ -75,9 +75,21 @@ final class SocketSleeper extends Sleeper implements SocketWatcher, AutoCloseabl
     }
 
     @Override
-    public void wake()
+    boolean takeWakeUp()
     {
-        super.wake();
+        if (!isWoken)
+        {
+            return false;
+        }
+        isWoken = false;
+        // With this memory barrier, the next step sees the work of each thread that has found the flag still set.
+        VarHandle.fullFence();
+        return true;
+    }
+
+    @Override
+    void recordWakeUp()
+    {
         if (!isWoken)
         {
             isWoken = true;

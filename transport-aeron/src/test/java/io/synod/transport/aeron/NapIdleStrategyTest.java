@@ -6,12 +6,16 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import org.junit.jupiter.api.Test;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 final class NapIdleStrategyTest
@@ -85,6 +89,33 @@ final class NapIdleStrategyTest
             polling.idle(1);
             polling.idle(0);
             assertFalse(sockets.isPrepared());
+        }
+    }
+
+    @Test
+    void aDriversThreadLooksOnceMoreOnlyIfItWasWokenSinceItsLastStep()
+    {
+        try (SocketSleeper sockets = new SocketSleeper())
+        {
+            final NapIdleStrategy quiet = new NapIdleStrategy(sockets, MAX_NS, () -> nowNs)
+                .resting(TimeUnit.MINUTES.toNanos(1), workCount -> false);
+            quiet.idle(0);
+            nowNs += TimeUnit.MINUTES.toNanos(1);
+
+            quiet.idle(1);
+            CompletableFuture.runAsync(sockets::wake).join();
+            assertTimeout(Duration.ofSeconds(20), () -> quiet.idle(0), "the wake-up was lost");
+
+            sockets.wake();
+            quiet.idle(1);
+            final AtomicBoolean isWoken = new AtomicBoolean();
+            CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS).execute(() ->
+            {
+                isWoken.set(true);
+                sockets.wake();
+            });
+            quiet.idle(0);
+            assertTrue(isWoken.get(), "it has returned for another step, and not slept");
         }
     }
 
