@@ -50,6 +50,12 @@ public final class ReadMark
         other.advance(nextSequence.getPlain(), timeNs());
     }
 
+    /** Only the writer may call this. */
+    public long nextSequence()
+    {
+        return nextSequence.getPlain();
+    }
+
     /** Makes a stored position the result of {@link #position}, until the reader has passed a command after it. */
     void startAt(final LogPosition position)
     {

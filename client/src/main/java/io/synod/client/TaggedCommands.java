@@ -74,7 +74,7 @@ public final class TaggedCommands
     }
 
     /** Whether a list has a condition whose sequence may belong to any history of the log. */
-    static boolean hasBareSequence(final DirectBuffer list, final int length)
+    public static boolean hasBareSequence(final DirectBuffer list, final int length)
     {
         return hasCondition(list, length, false);
     }

@@ -37,6 +37,11 @@ public final class OpenHandles
         all.remove(handle);
     }
 
+    public boolean isEmpty()
+    {
+        return all.isEmpty();
+    }
+
     public boolean isHandling()
     {
         return all.stream().anyMatch(Handle::isHandling);

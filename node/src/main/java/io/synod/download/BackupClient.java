@@ -5,49 +5,72 @@ import java.io.IOException;
 import java.util.function.BooleanSupplier;
 
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.IdleStrategy;
 
 import io.synod.backup.BackupDamage;
 import io.synod.backup.BackupWriter;
-import io.synod.client.ClientCore;
-import io.synod.client.ClientTimes;
-import io.synod.client.aeron.ClientConnection;
-import io.synod.client.aeron.PollingThreads;
+import io.synod.client.loop.ClientLoop;
+import io.synod.client.loop.LogEndpoint;
+import io.synod.client.loop.LogRoute;
+import io.synod.handle.Closing;
+import io.synod.protocol.MemberSet;
 import io.synod.transport.client.BackupKind;
-import io.synod.transport.client.CommandsInbox;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.Refusals;
 import io.synod.transport.client.RequestInbox;
 
-/** Downloads a backup of a member's log. The calling thread does all the work while it waits. */
+/** Downloads a backup of a member's log. The calling thread writes it while it waits. */
 public final class BackupClient implements AutoCloseable
 {
     private static final long REPEAT_NS = 200_000_000L;
     private static final long HOLD_REPEAT_NS = 1_000_000_000L;
     private static final long SILENCE_NS = 10_000_000_000L;
+    private static final long PARK_NS = 1_000_000L;
 
-    private final ClientConnection connection;
-    private final ClientCore core;
+    private final ClientLoop loop;
+    private final BackupTask task;
+    /** Runs after the task has closed. */
+    private final Runnable onClosed;
     private final long bytesPerSecond;
-    private final IdleStrategy idle = PollingThreads.newBlockingIdleStrategy();
 
     private int memberId;
     private BackupKind kind = BackupKind.COPY;
     private long backupId;
+    private boolean isAsking;
     private BackupWriter writer;
     private long heardNs;
     private String refusal;
     private IOException failure;
-    private boolean isConfirmed;
+    private volatile boolean isConfirmed;
 
-    /** Takes ownership of the connection. {@code bytesPerSecond} is the maximum rate at which the member may send. */
-    public BackupClient(final ClientConnection connection, final long bytesPerSecond)
+    /** Takes ownership of a main log's loop. {@code bytesPerSecond} is the maximum rate at which a member may send. */
+    public BackupClient(final ClientLoop loop, final long bytesPerSecond)
     {
-        this.connection = connection;
+        this(loop, null, loop::close, bytesPerSecond);
+    }
+
+    /** Connects to a log of a client. */
+    public BackupClient(final LogEndpoint log, final long bytesPerSecond)
+    {
+        this(log.loop(), log.route(), () -> {}, bytesPerSecond);
+    }
+
+    private BackupClient(
+        final ClientLoop loop, final LogRoute route, final Runnable onClosed, final long bytesPerSecond)
+    {
+        this.loop = loop;
+        this.onClosed = onClosed;
         this.bytesPerSecond = bytesPerSecond;
-        core = ClientCore.withoutCommands(connection.links(), ClientTimes.defaults(), connection.seed());
-        core.members().asAdministrator();
-        connection.receiveWith(core, new Parts());
+        task = new BackupTask(loop, route);
+        task.signal();
+        try
+        {
+            loop.awaitOpen();
+        }
+        catch (final Throwable ex)
+        {
+            close();
+            throw ex;
+        }
     }
 
     /** Makes copies provisional: a member does not record one as its last backup until {@link #confirm} is called. */
@@ -66,24 +89,24 @@ public final class BackupClient implements AutoCloseable
     {
         isConfirmed = false;
         final long startNs = System.nanoTime();
-        core.admin().ask(to, REPEAT_NS, (member, nonce) -> member.sendAskBackup(
-            BackupKind.CONFIRMATION, 0, 0, RequestInbox.MIN_BACKUP_RATE), Void.class, (member, reply) -> false);
+        task.run(core -> core.admin().ask(to, REPEAT_NS, (member, nonce) -> member.sendAskBackup(
+            BackupKind.CONFIRMATION, 0, 0, RequestInbox.MIN_BACKUP_RATE), Void.class, (member, reply) -> false));
         while (!isConfirmed && System.nanoTime() - startNs < SILENCE_NS && !isStopped.getAsBoolean())
         {
-            idle.idle(work());
+            idle(work());
         }
-        core.admin().cancel();
+        task.run(core -> core.admin().cancel());
         return isConfirmed;
     }
 
     /** Returns the id that the log got when it was formed or restored, or 0 if no member reports one in time. */
     public long awaitFormation(final BooleanSupplier isOver)
     {
-        while (core.members().formation() == 0 && !isOver.getAsBoolean())
+        while (task.formation == 0 && !isOver.getAsBoolean())
         {
-            idle.idle(work());
+            idle(work());
         }
-        return core.members().formation();
+        return task.formation;
     }
 
     /**
@@ -94,14 +117,14 @@ public final class BackupClient implements AutoCloseable
     {
         // The member handles requests in order, so its status confirms the hold. Repeating the request restores a hold
         // that has ended with the connection.
-        core.admin().ask(to, HOLD_REPEAT_NS,
+        task.run(core -> core.admin().ask(to, HOLD_REPEAT_NS,
             (member, nonce) -> member.sendAskBackup(BackupKind.HOLD, 0, 0, RequestInbox.MIN_BACKUP_RATE) &&
             (isConfirmed || member.sendAskStatus(nonce)),
             MemberStatus.class, (member, status) ->
             {
                 isConfirmed = true;
                 return false;
-            });
+            }));
         return this;
     }
 
@@ -114,9 +137,16 @@ public final class BackupClient implements AutoCloseable
 
     private int work()
     {
-        connection.refuseIfFailed();
-        core.onTime(System.nanoTime());
-        return connection.work() + connection.pollReplies() + connection.pollCommands() + core.work();
+        task.refuseIfFailed();
+        return loop.host().poll() + task.poll(this::onPart);
+    }
+
+    private void idle(final int workCount)
+    {
+        if (workCount == 0)
+        {
+            loop.host().park(PARK_NS);
+        }
     }
 
     /**
@@ -134,9 +164,9 @@ public final class BackupClient implements AutoCloseable
         throws IOException
     {
         // A request to the same member replaces the previous copy. It could overtake a disconnect, which would end it.
-        if (writer != null && memberId != from && connection.links().isUp(memberId))
+        if (writer != null && memberId != from)
         {
-            connection.links().outbox(memberId).sendDisconnect();
+            task.disconnectFrom(memberId);
         }
         into.startAgain();
         writer = into;
@@ -145,9 +175,10 @@ public final class BackupClient implements AutoCloseable
         refusal = null;
         heardNs = System.nanoTime();
         // The reply is the first part of the backup, on the command stream.
-        core.admin().ask(from, REPEAT_NS,
-            (member, nonce) -> member.sendAskBackup(kind, backupId, leastSlot, bytesPerSecond),
-            Void.class, (member, reply) -> false);
+        final long id = backupId;
+        task.run(core -> core.admin().ask(from, REPEAT_NS, (member, nonce) ->
+            member.sendAskBackup(kind, id, leastSlot, bytesPerSecond), Void.class, (member, reply) -> false));
+        isAsking = true;
         while (!writer.isComplete() && refusal == null && failure == null)
         {
             final long nowNs = System.nanoTime();
@@ -159,10 +190,8 @@ public final class BackupClient implements AutoCloseable
             {
                 refusal = "has sent nothing for " + SILENCE_NS / 1_000_000_000L + " s";
             }
-            connection.refuseIfFailed();
-            core.onTime(nowNs);
-            idle.idle(connection.work() + connection.pollReplies() + takeParts(nowNs) + core.work());
-            if (core.members().isRefusing(from))
+            idle(takeParts(nowNs));
+            if (MemberSet.contains(task.refusing, from))
             {
                 refusal = "accepts no more clients: raise its option maxConnections, or close some clients";
             }
@@ -181,7 +210,7 @@ public final class BackupClient implements AutoCloseable
         {
             if (writer.pollCapacity())
             {
-                return connection.pollCommands();
+                return work();
             }
             heardNs = nowNs;
         }
@@ -195,79 +224,58 @@ public final class BackupClient implements AutoCloseable
     @Override
     public void close()
     {
-        try
+        Closing.closeAll(task::close, onClosed::run);
+    }
+
+    private void onPart(
+        final int from,
+        final long id,
+        final long position,
+        final int partRefusal,
+        final DirectBuffer buffer,
+        final int offset,
+        final int length)
+    {
+        isConfirmed |= id == 0;
+        if (id == 0 || from != memberId || id != backupId || refusal != null || failure != null ||
+            writer.isComplete())
         {
-            core.members().disconnect();
-            connection.workWhileClosing();
+            return;
         }
-        finally
+        if (isAsking)
         {
-            connection.close();
+            isAsking = false;
+            task.run(core -> core.admin().cancel());
+        }
+        heardNs = System.nanoTime();
+        if (partRefusal != Refusals.NONE)
+        {
+            refusal = partRefusal == Refusals.BACKUP_LIMIT ? "is sending a backup to another client" :
+                "cannot read all of its log or its snapshots";
+        }
+        else if (position != writer.length())
+        {
+            refusal = "skipped part of the backup at byte " + writer.length();
+        }
+        else
+        {
+            write(buffer, offset, length);
         }
     }
 
-    private final class Parts implements CommandsInbox
+    private void write(final DirectBuffer buffer, final int offset, final int length)
     {
-        @Override
-        public boolean onCommands(final int from, final long subscriptionId, final CommandsPart part)
+        try
         {
-            return true;
+            writer.write(buffer, offset, length);
         }
-
-        @Override
-        public void onFeedState(
-            final int from, final long subscriptionId, final long nextSequence, final int feedRefusal)
+        catch (final BackupDamage damage)
         {
-            // There is no subscription.
+            refusal = "sent damaged data: " + damage.getMessage();
         }
-
-        @Override
-        public void onBackupPart(
-            final int from,
-            final long id,
-            final long position,
-            final int partRefusal,
-            final DirectBuffer buffer,
-            final int offset,
-            final int length)
+        catch (final IOException notWritten)
         {
-            isConfirmed |= id == 0;
-            if (id == 0 || from != memberId || id != backupId || refusal != null || failure != null ||
-                writer.isComplete())
-            {
-                return;
-            }
-            core.admin().cancel();
-            heardNs = System.nanoTime();
-            if (partRefusal != Refusals.NONE)
-            {
-                refusal = partRefusal == Refusals.BACKUP_LIMIT ? "is sending a backup to another client" :
-                    "cannot read all of its log or its snapshots";
-            }
-            else if (position != writer.length())
-            {
-                refusal = "skipped part of the backup at byte " + writer.length();
-            }
-            else
-            {
-                write(buffer, offset, length);
-            }
-        }
-
-        private void write(final DirectBuffer buffer, final int offset, final int length)
-        {
-            try
-            {
-                writer.write(buffer, offset, length);
-            }
-            catch (final BackupDamage damage)
-            {
-                refusal = "sent damaged data: " + damage.getMessage();
-            }
-            catch (final IOException notWritten)
-            {
-                failure = notWritten;
-            }
+            failure = notWritten;
         }
     }
 }

@@ -16,8 +16,8 @@ import java.util.function.Predicate;
 import io.synod.client.AdminRequests;
 import io.synod.client.AdminRequests.Sender;
 import io.synod.client.Members;
-import io.synod.client.aeron.AdminCall;
-import io.synod.client.aeron.RemoteClient;
+import io.synod.client.loop.AdminCall;
+import io.synod.client.loop.RemoteClient;
 import io.synod.node.ClusterAdmin.Answer;
 import io.synod.node.ClusterAdmin.Reach;
 import io.synod.protocol.Ballot;
@@ -41,7 +41,7 @@ final class AdminCalls implements AutoCloseable
     /** Removed members that are still on the connection, if it is shared with a log. Calls do not wait for them. */
     private long removed = MemberSet.EMPTY;
 
-    // Written by the polling thread, during a call.
+    // Written by the loop, during a call.
 
     private volatile ClientConfig config;
     /** When the call began, or last made progress. */
@@ -55,19 +55,13 @@ final class AdminCalls implements AutoCloseable
 
     AdminCalls(final ClientConfig config)
     {
-        this(config, new AdminPoller.Caller(config));
+        this(config, new AdminPoller.Dedicated(config));
     }
 
     /** The configuration, with the members to which the client is currently connected. */
     ClientConfig config()
     {
         return config;
-    }
-
-    private void use(final MemberAddresses members)
-    {
-        config = new ClientConfig(members, config.clusterName(), config.responseHost(), config.times(),
-            config.maxCommandLength(), config.transport());
     }
 
     private void run(final Consumer<AdminRequests> begin, final Predicate<RemoteClient> isOver)
@@ -102,7 +96,7 @@ final class AdminCalls implements AutoCloseable
                     (client.addresses().members() & ~removed & ~idsOf(statuses)) == MemberSet.EMPTY;
                 if (isOver)
                 {
-                    use(client.addresses());
+                    config = config.withMembers(client.addresses());
                     config.members().forEach(address ->
                         answers.add(answerOf(address, statuses.get(address.memberId()), client.core().members())));
                 }
@@ -232,7 +226,7 @@ final class AdminCalls implements AutoCloseable
         final boolean isNew = !current.toString().equals(config.members().toString()) && poller.tryConnect(current);
         final boolean isBack = (removed & current.members()) != MemberSet.EMPTY;
         removed = isNew ? MemberSet.EMPTY : config.members().members() & ~current.members();
-        use(current);
+        config = config.withMembers(current);
         return isNew || isBack;
     }
 

@@ -4,22 +4,20 @@ package io.synod.node;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-import org.agrona.concurrent.IdleStrategy;
-
-import io.synod.Appender;
 import io.synod.SynodException;
-import io.synod.client.ClientCore;
 import io.synod.client.Members;
-import io.synod.client.aeron.AdminCall;
-import io.synod.client.aeron.ClientConnection;
-import io.synod.client.aeron.PollingThreads;
-import io.synod.client.aeron.RemoteClient;
+import io.synod.client.futures.Callbacks;
 import io.synod.client.futures.LogFutures;
+import io.synod.client.loop.AdminCall;
+import io.synod.client.loop.ClientLoop;
+import io.synod.client.loop.LoopTask;
+import io.synod.client.loop.RemoteClient;
 import io.synod.failure.Reason;
+import io.synod.handle.Closing;
 import io.synod.support.Causes;
 import io.synod.transport.aeron.MemberAddresses;
 
-/** Runs a {@link ClusterAdmin}'s calls, on the thread that polls its connection. */
+/** Runs a {@link ClusterAdmin}'s calls, on a client's loop. */
 sealed interface AdminPoller extends AutoCloseable
 {
     /** Returns when the call is over. */
@@ -31,8 +29,8 @@ sealed interface AdminPoller extends AutoCloseable
     @Override
     void close();
 
-    /** Uses the polling thread and the connection of a {@link LogFutures}. The connection follows the membership. */
-    record Shared(LogFutures futures) implements AdminPoller
+    /** Uses the loop and the connection of a {@link LogFutures}. The connection follows the membership. */
+    record Shared(ClientLoop loop, LogFutures futures) implements AdminPoller
     {
         @Override
         public void run(final AdminCall call) throws InterruptedException
@@ -44,6 +42,7 @@ sealed interface AdminPoller extends AutoCloseable
             final CompletableFuture<Void> over = futures.client().call(call);
             try
             {
+                loop.await(over, Long.MAX_VALUE);
                 over.get();
             }
             catch (final ExecutionException ex)
@@ -69,67 +68,71 @@ sealed interface AdminPoller extends AutoCloseable
         }
     }
 
-    /** Polls a dedicated connection on the calling thread, so that calls work even if a node in this process stalls. */
-    final class Caller implements AdminPoller
+    /** Runs a separate loop on the calling thread, so that calls work even if a node in this process stalls. */
+    final class Dedicated implements AdminPoller
     {
-        private final IdleStrategy idle = PollingThreads.newBlockingIdleStrategy();
         private final ClientConfig config;
-        private RemoteClient client;
+        /** Null once it is closed. */
+        private Shared calls;
 
-        Caller(final ClientConfig config)
+        Dedicated(final ClientConfig config)
         {
             this.config = config;
-            client = open(config.members());
+            open(config.members());
         }
 
-        private RemoteClient open(final MemberAddresses members)
+        private void open(final MemberAddresses members)
         {
-            final RemoteClient opened = RemoteClient.over(
-                ClientConnection.open(config.transport(), members, config.clientIdentity(), config.responseHost()),
-                config.times(), Members.NOBODY, 0, closed -> {}, () -> null);
-            opened.core().members().asAdministrator();
-            return opened;
+            final ClientLoop loop = config.withMembers(members).newDedicatedLoop();
+            calls = new Shared(
+                loop, new LogFutures(loop, Callbacks.onThreads(), task -> connect(loop, task), () -> {}));
+            try
+            {
+                calls.futures.client();
+                loop.awaitOpen();
+            }
+            catch (final Throwable ex)
+            {
+                close();
+                throw ex;
+            }
+        }
+
+        private static RemoteClient connect(final ClientLoop loop, final LoopTask task)
+        {
+            final RemoteClient client = new RemoteClient(loop.connect(task, null), Members.NOBODY, 0);
+            client.core().members().asAdministrator();
+            return client;
         }
 
         @Override
         public void run(final AdminCall call) throws InterruptedException
         {
-            if (client.obstacle() == Appender.CLOSED)
+            if (calls == null)
             {
                 throw new SynodException(Reason.CLOSED,
                     "this ClusterAdmin was closed, or could not connect to the other members");
             }
-            call.begin().accept(client.core().admin());
-            try
-            {
-                do
-                {
-                    if (Thread.interrupted())
-                    {
-                        throw new InterruptedException();
-                    }
-                    idle.idle(client.poll(ClientCore.NO_COMMANDS));
-                }
-                while (!call.isOver().test(client));
-            }
-            finally
-            {
-                client.core().admin().cancel();
-            }
+            calls.run(call);
         }
 
         @Override
         public boolean tryConnect(final MemberAddresses members)
         {
             close();
-            client = open(members);
+            open(members);
             return true;
         }
 
         @Override
         public void close()
         {
-            client.close();
+            final Shared open = calls;
+            calls = null;
+            if (open != null)
+            {
+                Closing.closeAll(open.futures, open.loop::close);
+            }
         }
     }
 }

@@ -63,6 +63,17 @@ public final class ClientBuilder
     }
 
     /**
+     * Makes the application's thread do the client's network work, which saves two thread switches per request. The
+     * client then works only during the polls of its appenders, queriers and subscriptions, and while one of its
+     * methods blocks. So poll at least ten times a second, or the members drop the client. A derived future completes
+     * only if some thread keeps polling.
+     */
+    public ClientBuilder withoutIoThread()
+    {
+        return option(NodeOptions.IO_THREAD.name(), "false");
+    }
+
+    /**
      * Validates the options without creating a client.
      *
      * @throws ConfigException if an option is invalid or unknown.

@@ -5,6 +5,11 @@ import java.util.Properties;
 
 import io.synod.annotation.Internal;
 import io.synod.client.ClientTimes;
+import io.synod.client.aeron.AeronTransport;
+import io.synod.client.aeron.LoopThread;
+import io.synod.client.loop.CallerHost;
+import io.synod.client.loop.ClientLoop;
+import io.synod.client.loop.LoopEnvironment;
 import io.synod.options.OptionValues;
 import io.synod.protocol.ConfigException;
 import io.synod.transport.aeron.Credentials;
@@ -24,6 +29,7 @@ import io.synod.transport.keys.Party;
  * @param times            the client's intervals and timeouts.
  * @param maxCommandLength the command size limit in bytes, used until the leader's limit is known.
  * @param transport        sockets, buffers and the media driver.
+ * @param hasIoThread      false if the application runs the client in its polls.
  * @hidden
  */
 @SuppressWarnings({"InvalidBlockTag", "exports"})
@@ -34,7 +40,8 @@ public record ClientConfig(
     String responseHost,
     ClientTimes times,
     int maxCommandLength,
-    TransportConfig transport)
+    TransportConfig transport,
+    boolean hasIoThread)
 {
     /** The default of the option {@code clusterName}. */
     public static final String DEFAULT_CLUSTER_NAME = "synod";
@@ -73,12 +80,31 @@ public record ClientConfig(
 
     public ClientConfig withResponseHost(final String newResponseHost)
     {
-        return new ClientConfig(members, clusterName, newResponseHost, times, maxCommandLength, transport);
+        return new ClientConfig(members, clusterName, newResponseHost, times, maxCommandLength, transport, hasIoThread);
     }
 
     public ClientConfig withTransport(final TransportConfig newTransport)
     {
-        return new ClientConfig(members, clusterName, responseHost, times, maxCommandLength, newTransport);
+        return new ClientConfig(members, clusterName, responseHost, times, maxCommandLength, newTransport, hasIoThread);
+    }
+
+    ClientConfig withMembers(final MemberAddresses newMembers)
+    {
+        return new ClientConfig(newMembers, clusterName, responseHost, times, maxCommandLength, transport, hasIoThread);
+    }
+
+    ClientLoop newLoop()
+    {
+        final AeronTransport aeron = AeronTransport.ofClient(transport, responseHost);
+        return new ClientLoop(LoopEnvironment.system(() -> null), aeron, members, clientIdentity(), times,
+            loop -> hasIoThread ? new LoopThread(loop, aeron::sockets, null) : new CallerHost(loop));
+    }
+
+    /** Creates a loop that runs on its callers, and keeps to these members. The caller must close it. */
+    public ClientLoop newDedicatedLoop()
+    {
+        return new ClientConfig(members, clusterName, responseHost, times, maxCommandLength, transport, false)
+            .newLoop().pinMembers();
     }
 
     /** Returns the cluster identity that every client message carries, so that other clusters ignore it. */

@@ -21,13 +21,14 @@ import io.synod.Querier;
 import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.annotation.Internal;
-import io.synod.client.aeron.RemoteQuerier;
 import io.synod.client.futures.LogFutures;
 import io.synod.client.futures.Outcome;
 import io.synod.client.futures.Request;
 import io.synod.client.futures.RequestQueue;
 import io.synod.client.logs.LogAccess;
 import io.synod.client.logs.Starts;
+import io.synod.client.loop.RemoteAppender;
+import io.synod.client.loop.RemoteQuerier;
 import io.synod.spi.CommandTracker;
 import io.synod.support.SubjectFilter;
 import io.synod.transport.keys.Party.Right;
@@ -96,7 +97,7 @@ public abstract class FutureLog implements OrderedLog
 
     /**
      * Returns a converter that needs no second future for a command. Both functions must be quick, and must not throw,
-     * because the polling thread calls them.
+     * because the client's loop calls them.
      *
      * @hidden
      */
@@ -151,14 +152,14 @@ public abstract class FutureLog implements OrderedLog
     public Appender newSubmitter()
     {
         access().require(Right.APPEND);
-        return access().newClient().asSubmitter();
+        return access().open(RemoteAppender.Kind.SUBMITTER);
     }
 
     @Override
     public Querier newQuerier()
     {
         access().require(Right.READ);
-        return new RemoteQuerier(access().newClient().withBackgroundPolling());
+        return new RemoteQuerier(access().open(RemoteAppender.Kind.QUERIER));
     }
 
     /**

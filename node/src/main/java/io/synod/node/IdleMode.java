@@ -6,7 +6,6 @@ import org.agrona.concurrent.BusySpinIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
-import io.synod.client.aeron.PollingThreads;
 
 /** How a thread waits while it has no work. */
 public enum IdleMode
@@ -51,11 +50,4 @@ public enum IdleMode
 
     /** Creates an idle strategy for one thread. Strategies are stateful, so each call returns a new one. */
     public abstract IdleStrategy newStrategy();
-
-    /** Creates an idle strategy for a thread that waits for responses. */
-    IdleStrategy newStrategy(final PollingThreads threads)
-    {
-        final IdleStrategy woken = this == BACKOFF ? threads.newIdleStrategy() : null;
-        return woken == null ? newStrategy() : woken;
-    }
 }

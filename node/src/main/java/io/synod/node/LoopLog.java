@@ -11,17 +11,17 @@ import io.synod.OrderedLog;
 import io.synod.ProducerOptions;
 import io.synod.Subscription;
 import io.synod.SynodException;
+import io.synod.client.futures.ExecutorCallbacks;
 import io.synod.client.futures.LogFutures;
-import io.synod.client.futures.LoopPolling;
 import io.synod.client.logs.LogAccess;
 import io.synod.failure.Reason;
 import io.synod.handle.Handle;
 import io.synod.support.SubjectFilter;
 
 /**
- * A view of a node's log for servers that run on an event loop. The loop's thread sends the requests of {@code append},
- * {@code submit} and {@code query}, and runs the callbacks of their futures, which avoids thread handoffs. Callbacks
- * must not block, or the loop would deadlock. Everything else behaves as on the node.
+ * A view of a node's log for servers that run on an event loop. The callbacks of the futures of {@code append}, {@code
+ * submit} and {@code query} run on the loop's thread, which saves a thread handoff. Callbacks must not block, or the
+ * loop would deadlock. Everything else behaves as on the node.
  */
 public final class LoopLog extends FutureLog
 {
@@ -33,14 +33,14 @@ public final class LoopLog extends FutureLog
         @Override
         public boolean isHandling()
         {
-            return isNotified && futures.isInCallback();
+            return futures.isInCallback();
         }
 
         @Override
         public void beginFlush()
         {
-            // The node closes this log's connection before it closes this handle.
-            report = isNotified ? futures.flush() : report;
+            // The node waits for the commands of all its logs before it closes any.
+            report = futures.flush();
         }
 
         @Override
@@ -53,34 +53,20 @@ public final class LoopLog extends FutureLog
 
     private final SynodNode node;
     private final Handle handle = new NodeHandle();
-    private final LoopPolling polling;
-    private final Runnable wake;
-    /** False if nothing can wake the loop when responses arrive. The node's {@link LogFutures} is then used instead. */
-    private final boolean isNotified;
+    private final ExecutorCallbacks callbacks;
     private final LogFutures futures;
     private volatile boolean isClosed;
 
     private LoopLog(final SynodNode node, final ScheduledExecutorService loop)
     {
         this.node = node;
-        polling = new LoopPolling(loop);
-        wake = polling::wake;
-        isNotified = node.threads.addListener(wake);
-        futures = isNotified ? new LogFutures(node.access()::newClient, polling, this::refuseIfClosed) : node.futures();
-        if (isNotified)
-        {
-            node.onFault(() -> futures.onFault(node.fault()));
-        }
-        else
-        {
-            polling.close();
-        }
+        callbacks = new ExecutorCallbacks(loop, loop::isTerminated);
+        futures = new LogFutures(node.connector.loop(), callbacks, node.access()::connect, this::refuseIfClosed);
+        node.onFault(() -> futures.onFault(node.fault()));
     }
 
     /**
-     * Opens the log on an event loop. Do not call this from the loop's thread. If the node's media driver runs on
-     * separate threads, it cannot wake the loop. In that case, requests and callbacks run as they do on the node, not
-     * on the loop.
+     * Opens the log on an event loop. Do not call this from the loop's thread.
      *
      * @param node the node. Closing the log leaves the node open, and closing the node closes the log.
      * @param loop a single-threaded executor, such as a Netty {@code EventLoop}, that outlives the log. The member's
@@ -159,13 +145,9 @@ public final class LoopLog extends FutureLog
     private void release()
     {
         isClosed = true;
-        polling.close();
-        if (isNotified)
-        {
-            futures.close();
-            futures.awaitCallbacks();
-            node.threads.removeListener(wake);
-        }
+        callbacks.stopWaiting();
+        futures.close();
+        futures.awaitCallbacks();
         access().connector().remove(handle);
     }
 }

@@ -61,7 +61,8 @@ public abstract class MainLog extends FutureLog
         {
             final ClientConfig config = clientConfig();
             final Party party = Credentials.party(config.transport());
-            admin = new ClusterAdmin(party, party, new AdminCalls(config, new AdminPoller.Shared(futures())));
+            admin = new ClusterAdmin(
+                party, party, new AdminCalls(config, new AdminPoller.Shared(connector.loop(), futures())));
         }
         return admin;
     }

@@ -45,7 +45,7 @@ final class NamedLog extends FutureLog
     {
         access.connector().refuseIfEnded();
         return new ClusterAdmin(access.party(), access.connector().main().party(),
-            new AdminCalls(config, new AdminPoller.Shared(futures())));
+            new AdminCalls(config, new AdminPoller.Shared(access.connector().loop(), futures())));
     }
 
     /** Waits for the queued commands. The log stays usable, because all users of the client or node share it. */

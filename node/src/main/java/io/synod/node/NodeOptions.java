@@ -269,6 +269,9 @@ final class NodeOptions
         "Local address at which the client receives responses. If it is a loopback address and a member runs on " +
         "another machine, the client uses the address of its route to that member.")
         .byDefault("127.0.0.1"));
+    static final Option<Boolean> IO_THREAD = client(Option.of("ioThread", BOOLEAN,
+        "Whether a thread does the client's network work. Otherwise the application's polls and blocking calls do it.")
+        .byDefault(true).advanced());
     static final Option<Integer> CLIENT_COMMAND_LENGTH = client(Option.of("maxCommandLength", SIZE,
         "Size of the largest command, until the client learns the leader's limit.")
         .byDefault(1 << 20).atLeast("0").advanced());

@@ -69,7 +69,8 @@ final class OptionViews
                 values.get(NodeOptions.MEMBER_TIMEOUT),
                 values.get(NodeOptions.RETRY_INTERVAL)),
             values.get(NodeOptions.CLIENT_COMMAND_LENGTH),
-            transport(values));
+            transport(values),
+            values.get(NodeOptions.IO_THREAD));
     }
 
     static Limits limits(final OptionValues values)

@@ -2,9 +2,10 @@
 package io.synod.node;
 
 import io.synod.client.Members;
-import io.synod.client.aeron.PollingThreads;
-import io.synod.client.aeron.SharedChannels;
+import io.synod.client.aeron.SilenceProbe;
+import io.synod.client.futures.Callbacks;
 import io.synod.client.logs.LogConnector;
+import io.synod.client.loop.ClientLoop;
 import io.synod.runtime.JvmFlags;
 import io.synod.runtime.LibraryVersions;
 import io.synod.transport.aeron.Credentials;
@@ -12,10 +13,10 @@ import io.synod.transport.aeron.Credentials;
 /**
  * A client of a cluster that runs in other processes.
  * <p>
- * <b>Threads.</b> Appenders and subscriptions share one connection, and whichever thread polls one of them also runs
- * the media driver. A background thread takes over while they are not polled. A handler that blocks does not delay
- * other appenders or subscriptions. All threads of a client are daemon threads, so an open client does not keep the JVM
- * alive; use {@link AtExit} to close it on exit.
+ * <b>Threads.</b> One I/O thread does all network work, and runs no application code. Appenders and subscriptions
+ * exchange commands with it through queues, so a handler that blocks delays no other. For the lowest latency, the
+ * application can do that work in its polls instead: see {@link ClientBuilder#withoutIoThread}. All threads of a client
+ * are daemon threads, so an open client does not keep the JVM alive; use {@link AtExit} to close it on exit.
  */
 public final class SynodClient extends MainLog
 {
@@ -29,14 +30,11 @@ public final class SynodClient extends MainLog
 
     private static LogConnector newConnector(final ClientConfig config)
     {
-        final LogConnector.Owner owner = new LogConnector.Owner("the client",
-            Credentials.party(config.transport()), config.transport().hasCredentials(), config.times(), Members.NOBODY,
-            config.maxCommandLength(), () -> null);
-        final PollingThreads threads = PollingThreads.ofClient(config.transport());
-        final SharedChannels channels = new SharedChannels(
-            config.transport(), config.members(), config.clientIdentity(), config.responseHost(), threads);
-        channels.probeSilentMembers(config.clusterName());
-        return new LogConnector(owner, channels, () -> IdleMode.BACKOFF.newStrategy(threads));
+        final LogConnector.Owner owner = new LogConnector.Owner("the client", Credentials.party(config.transport()),
+            config.transport().hasCredentials(), Members.NOBODY, config.maxCommandLength());
+        final ClientLoop loop = config.newLoop();
+        loop.probeSilentMembers(new SilenceProbe(config.clusterName(), config.transport())::find);
+        return new LogConnector(owner, loop, Callbacks.onThreads());
     }
 
     /**

@@ -19,11 +19,14 @@ import io.synod.SynodException;
 import io.synod.annotation.Internal;
 import io.synod.catalog.Catalog;
 import io.synod.client.ClientTimes;
-import io.synod.client.aeron.PollingThreads;
-import io.synod.client.aeron.SharedChannels;
+import io.synod.client.aeron.AeronTransport;
+import io.synod.client.aeron.LoopThread;
 import io.synod.client.catalog.Site;
+import io.synod.client.futures.Callbacks;
 import io.synod.client.logs.LogConnector;
 import io.synod.client.logs.SubscriptionNames;
+import io.synod.client.loop.ClientLoop;
+import io.synod.client.loop.LoopEnvironment;
 import io.synod.failure.Reason;
 import io.synod.handle.Closing;
 import io.synod.http.MemberPages;
@@ -45,7 +48,9 @@ import io.synod.spi.LocalReplica;
 import io.synod.support.SubjectFilter;
 import io.synod.transport.FieldRules;
 import io.synod.transport.aeron.ListenAddress;
+import io.synod.transport.aeron.Sleeper;
 import io.synod.transport.aeron.TransportConfig;
+import io.synod.transport.aeron.TransportDriver;
 import io.synod.transport.keys.Party;
 
 /**
@@ -64,21 +69,18 @@ public final class SynodNode extends MainLog
     /** Null without the option {@code http}. */
     private final MemberPages pages;
     private final ClusterWatch watch;
-    final PollingThreads threads;
     private final NodeMember local;
     /** Null without the option {@code namedLogs}. */
     private volatile NodeCatalog catalog;
 
-    private SynodNode(
-        final NodeSetup setup, final NodeProcess process, final PollingThreads threads, final MemberPages pages)
+    private SynodNode(final NodeSetup setup, final NodeProcess process, final MemberPages pages)
     {
-        super(newConnector(setup, process, threads), setup.members().members());
+        super(newConnector(setup, process), setup.members().members());
         this.pages = pages;
         watch = new ClusterWatch(this::clientConfig);
         this.setup = setup;
         listen = setup.listenAddress();
         this.process = process;
-        this.threads = threads;
         local = new NodeMember(process, connector,
             new CatalogCopy(() -> catalog == null ? null : catalog.catalog(), this::catalogBallot, logs),
             () -> this.setup);
@@ -91,15 +93,18 @@ public final class SynodNode extends MainLog
         return local.replica(Catalog.ID).map(LocalReplica::leaderBallot).orElse(0L);
     }
 
-    private static LogConnector newConnector(
-        final NodeSetup setup, final NodeProcess process, final PollingThreads threads)
+    private static LogConnector newConnector(final NodeSetup setup, final NodeProcess process)
     {
         final LogConnector.Owner owner = new LogConnector.Owner("the node of member " + setup.memberId(), Party.MEMBER,
-            setup.transport().hasCredentials(), ClientTimes.defaults(), setup.memberId(),
-            setup.limits().maxCommandLength(), process::fault);
-        final SharedChannels channels = SharedChannels.ofNode(process.driver(), setup.transport(), setup.members(),
-            setup.listenAddress(), setup.clientIdentity(), threads);
-        return new LogConnector(owner, channels, () -> setup.get(NodeOptions.IDLE_MODE).newStrategy(threads));
+            setup.transport().hasCredentials(), setup.memberId(), setup.limits().maxCommandLength());
+        final TransportDriver driver = process.driver();
+        final Sleeper sleeper = driver.localClients() == null ? null : driver.localClients().add();
+        final IdleMode idle = setup.get(NodeOptions.IDLE_MODE);
+        return new LogConnector(owner, new ClientLoop(LoopEnvironment.system(process::fault),
+            AeronTransport.ofNode(driver, setup.transport(), setup.listenAddress()), setup.members(),
+            setup.clientIdentity(), ClientTimes.defaults(),
+            loop -> new LoopThread(loop, () -> sleeper, idle == IdleMode.BACKOFF ? null : idle.newStrategy())),
+            Callbacks.onThreads());
     }
 
     /**
@@ -144,7 +149,7 @@ public final class SynodNode extends MainLog
         try
         {
             final NodeProcess process = NodeProcess.start(OptionViews.process(setup), machine, spare);
-            node = new SynodNode(setup, process, PollingThreads.ofNode(process.driver()), pages);
+            node = new SynodNode(setup, process, pages);
         }
         catch (final Throwable ex)
         {

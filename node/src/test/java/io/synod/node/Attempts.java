@@ -10,8 +10,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.Append;
 import io.synod.client.TaggedCommands;
-import io.synod.client.aeron.RawClient;
-import io.synod.client.aeron.RawClient.Line;
+import io.synod.client.loop.RawClient;
+import io.synod.client.loop.RawClient.Line;
 import io.synod.protocol.AppendRequest;
 import io.synod.protocol.CommandList;
 import io.synod.session.ProducerClaim;

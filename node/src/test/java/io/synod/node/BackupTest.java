@@ -25,7 +25,6 @@ import io.synod.Subscription;
 import io.synod.backup.BackupSummary;
 import io.synod.backup.BackupWriter;
 import io.synod.backup.Restore;
-import io.synod.client.aeron.ClientConnection;
 import io.synod.download.BackupClient;
 import io.synod.protocol.ConfigException;
 import io.synod.retention.RetentionConfig;
@@ -98,10 +97,8 @@ final class BackupTest
         throws IOException
     {
         final ClientConfig config = SynodClient.builder(members).config();
-        final ClientConnection line = ClientConnection.open(config.transport(), config.members(),
-            config.clientIdentity(), config.responseHost());
         try (BackupWriter writer = BackupWriter.create(file(), false);
-            BackupClient client = new BackupClient(line, bytesPerSecond))
+            BackupClient client = new BackupClient(config.newDedicatedLoop(), bytesPerSecond))
         {
             final String refusal = client.copy(member, 1, writer, meanwhile);
             assertNull(refusal);

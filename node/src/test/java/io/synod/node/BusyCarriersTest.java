@@ -30,7 +30,6 @@ import io.synod.Listener;
 import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.SynodException;
-import io.synod.handle.VirtualThreads;
 import io.synod.transport.driver.EndpointSuppliers;
 import io.synod.transport.driver.LossyEndpoints;
 
@@ -150,7 +149,7 @@ final class BusyCarriersTest
             EndpointSuppliers.DEFAULT.install();
         }
         assertFalse(senders.isEmpty());
-        assertEquals(List.of(), senders.stream().filter(VirtualThreads::isVirtual).toList());
+        assertEquals(List.of(), senders.stream().filter(thread -> !thread.getName().startsWith("synod-")).toList());
     }
 
     @Test

@@ -6,10 +6,9 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-import io.synod.client.aeron.ClientConnection;
-import io.synod.client.aeron.LogRoute;
-import io.synod.client.aeron.PollingThreads;
-import io.synod.client.aeron.SharedChannels;
+import io.synod.client.loop.ClientLoop;
+import io.synod.client.loop.LogRoute;
+import io.synod.client.loop.RawTask;
 import io.synod.protocol.AppendRequest;
 import io.synod.transport.FrameGroups;
 import io.synod.transport.aeron.ClientIngress;
@@ -53,24 +52,25 @@ final class HeldUpCommandsTest
     }
 
     @Test
-    void keepAlivesQueriesAndNamedLogsDoNotWaitBehindCommands()
+    @SuppressWarnings("try")
+    void keepAlivesQueriesAndNamedLogsDoNotWaitBehindCommands() throws Exception
     {
-        final SharedChannels channels = new SharedChannels(CONFIG, members,
-            SynodClient.builder("0=127.0.0.1:1").config().clientIdentity(), "127.0.0.1",
-                PollingThreads.ofClient(CONFIG));
+        final ClientLoop loop =
+            SynodClient.builder(members.toString()).config().withTransport(CONFIG).newDedicatedLoop();
         final LogRoute route = new LogRoute("other", () -> {});
         route.update(2, 1);
         try (TransportDriver driver = TransportDriver.launch(CONFIG, HeldUpCommandsTest::fail);
             PeerChannels peers = new PeerChannels(driver, CONFIG, members, own);
             ClientIngress ingress = new ClientIngress(driver, CONFIG, members, own, peers);
-            ClientConnection line = channels.newConnection();
-            ClientConnection named = channels.newConnection(route))
+            AutoCloseable unused = loop::close;
+            RawTask line = new RawTask(loop, null, opened -> {});
+            RawTask named = new RawTask(loop, route, opened -> {}))
         {
             final Runnable turn = () ->
             {
                 driver.doWork();
                 ingress.poll(taker, 10);
-                line.work();
+                loop.doWork();
             };
             TestCluster.await("connected", () ->
             {

@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.OrderedLog;
-import io.synod.SynodException;
 import io.synod.journal.Durability;
 import io.synod.transport.aeron.DriverMode;
 
@@ -159,7 +158,7 @@ final class LoopLogTest
     }
 
     @Test
-    void whereNobodyWouldWakeTheLoopTheFuturesAreThoseOfTheNode() throws Exception
+    void itWorksIfTheMediaDriverHasItsOwnThread() throws Exception
     {
         final NodeSetup config = Setups.of(
             0, TestCluster.membersOn(TestCluster.freePorts(1)), directory.resolve("another"));
@@ -188,8 +187,9 @@ final class LoopLogTest
         loop.shutdownNow();
         assertTrue(loop.awaitTermination(30, TimeUnit.SECONDS));
         final CompletableFuture<Long> left = append();
-        assertThrows(SynodException.class, log::close);
-        assertInstanceOf(IllegalStateException.class, failureOf(left));
+        final CompletableFuture<Long> callback = left.thenApply(sequence -> sequence);
+        log.close();
+        assertTrue(callback.getNow(0L) > 0);
     }
 
     private static Throwable failureOf(final CompletableFuture<Long> future)

@@ -19,7 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.CommandHandler;
 import io.synod.LogOptions;
 import io.synod.ReplicatedStateMachine;
-import io.synod.client.aeron.LogRoute;
+import io.synod.client.loop.LogRoute;
 import io.synod.journal.Durability;
 import io.synod.logs.LogPlan;
 import io.synod.member.metrics.Metric;

@@ -27,8 +27,8 @@ import io.synod.OrderedLog;
 import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.SynodException;
-import io.synod.client.aeron.LogRoute;
 import io.synod.client.logs.ClusterLogs;
+import io.synod.client.loop.LogRoute;
 import io.synod.failure.Reason;
 import io.synod.member.metrics.Metric;
 import io.synod.node.ManualPlacement.Numbers;
@@ -116,7 +116,7 @@ final class NamedLogClientTest
     private static Set<Thread> clientThreads()
     {
         return Thread.getAllStackTraces().keySet().stream()
-            .filter(thread -> "synod-futures".equals(thread.getName())).collect(Collectors.toSet());
+            .filter(thread -> "synod-client".equals(thread.getName())).collect(Collectors.toSet());
     }
 
     @Test

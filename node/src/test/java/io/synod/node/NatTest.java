@@ -28,7 +28,6 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.backup.BackupWriter;
-import io.synod.client.aeron.ClientConnection;
 import io.synod.download.BackupClient;
 import io.synod.journal.Durability;
 import io.synod.transport.aeron.DriverMode;
@@ -173,8 +172,7 @@ final class NatTest
             assertNotNull(admin.status(LONG).get(0).status());
         }
         try (BackupWriter writer = BackupWriter.create(directory.resolve("backup"), false);
-            BackupClient client = new BackupClient(ClientConnection.open(
-                config.transport(), config.members(), config.clientIdentity(), config.responseHost()), 64 << 20))
+            BackupClient client = new BackupClient(config.newDedicatedLoop(), 64 << 20))
         {
             assertNull(client.copy(0, 1, writer, () -> false));
             assertEquals(2, writer.finish().lastSequence());
@@ -192,8 +190,7 @@ final class NatTest
             assertEquals(1, append(client));
         }
         try (BackupWriter writer = BackupWriter.create(directory.resolve("backup"), false);
-            BackupClient client = new BackupClient(ClientConnection.open(
-                config.transport(), config.members(), config.clientIdentity(), config.responseHost()), 64 << 20))
+            BackupClient client = new BackupClient(config.newDedicatedLoop(), 64 << 20))
         {
             // The first attempt finds the limit. 'synod backup' asks each member twice, too.
             if (client.copy(0, 1, writer, () -> false) != null)

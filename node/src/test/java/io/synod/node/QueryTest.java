@@ -2,6 +2,8 @@
 package io.synod.node;
 
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -97,7 +99,7 @@ final class QueryTest
 
     /** So whoever waits for what the program makes of it is woken once. */
     @Test
-    void answersAreReadByTheThreadThatReceivesThem() throws Exception
+    void answersAreReadByTheWaitingThreadAndNeverByTheLoop() throws Exception
     {
         final CompletableFuture<String> later = new CompletableFuture<>();
         final IllegalStateException unreadable = new IllegalStateException("unreadable");
@@ -107,9 +109,17 @@ final class QueryTest
             final byte[] transfer = Bank.transfer(1);
             final BiFunction<byte[], Throwable, CompletionStage<String>> reader = (answer, reason) ->
                 CompletableFuture.completedFuture(answer.length + " " + Thread.currentThread().getName());
-            assertEquals("8 synod-futures", log.submit(transfer, reader).get(30, TimeUnit.SECONDS));
-            assertEquals("8 synod-futures",
-                log.query(new byte[Integer.BYTES], Consistency.LOCAL, reader).get(30, TimeUnit.SECONDS));
+            final Set<String> readers = new HashSet<>();
+            for (int i = 0; i < 100; i++)
+            {
+                readers.add(log.submit(transfer, reader).get(30, TimeUnit.SECONDS));
+                readers.add(log.query(new byte[Integer.BYTES], Consistency.LOCAL, reader).get(30, TimeUnit.SECONDS));
+            }
+            readers.remove("8 synod-callbacks");
+            assertEquals(Set.of("8 " + Thread.currentThread().getName()), readers);
+            final CompletableFuture<String> unawaited = log.submit(transfer, reader);
+            TestCluster.await("read", unawaited::isDone);
+            assertEquals("8 synod-callbacks", unawaited.get());
 
             final CompletableFuture<String> waiting = log.submit(transfer, (answer, reason) -> later);
             final CompletableFuture<String> failed = log.submit(transfer, (answer, reason) ->

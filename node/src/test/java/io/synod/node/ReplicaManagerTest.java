@@ -24,9 +24,13 @@ import io.synod.StateMachineFault;
 import io.synod.Subscription;
 import io.synod.client.ClientTimes;
 import io.synod.client.Members;
-import io.synod.client.aeron.PollingThreads;
-import io.synod.client.aeron.RemoteClient;
-import io.synod.client.aeron.SharedChannels;
+import io.synod.client.aeron.AeronTransport;
+import io.synod.client.aeron.LoopThread;
+import io.synod.client.loop.ClientLoop;
+import io.synod.client.loop.LogEndpoint;
+import io.synod.client.loop.LoopEnvironment;
+import io.synod.client.loop.RemoteAppender;
+import io.synod.client.loop.RemoteClient;
 import io.synod.logs.LogPlan;
 import io.synod.logs.NamedReplica;
 import io.synod.process.NodeProcess;
@@ -101,11 +105,13 @@ final class ReplicaManagerTest
     private Appender newAppender(final int id)
     {
         final NodeSetup config = config(0);
-        final SharedChannels channels = new SharedChannels(config.transport(), config.members(),
-            new ClientIdentity(config.clientIdentity().clusterId(), id), "127.0.0.1",
-            PollingThreads.ofClient(config.transport()));
-        return RemoteClient.over(channels.newConnection(), ClientTimes.defaults(), Members.NOBODY,
-            1024, closed -> {}, () -> null).asAppender();
+        final AeronTransport aeron = AeronTransport.ofClient(config.transport(), "127.0.0.1");
+        final ClientLoop loop = new ClientLoop(LoopEnvironment.system(() -> null), aeron, config.members(),
+            new ClientIdentity(config.clientIdentity().clusterId(), id), ClientTimes.defaults(),
+            hosted -> new LoopThread(hosted, aeron::sockets, null));
+        final RemoteClient.Opener opener = task -> new RemoteClient(loop.connect(task, null), Members.NOBODY, 1024);
+        return new RemoteAppender(
+            new LogEndpoint(loop, null, opener, 1024), RemoteAppender.Kind.APPENDER, closed -> loop.close());
     }
 
     private void append(final int id, final long from, final int count)

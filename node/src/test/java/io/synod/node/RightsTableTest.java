@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-import io.synod.client.aeron.RawClient;
+import io.synod.client.loop.RawClient;
 import io.synod.codecs.client.MemberStateDecoder;
 import io.synod.node.RightsTable.Row;
 import io.synod.transport.client.RequestInbox;

@@ -122,7 +122,7 @@ final class StartPositionsTest
             {
                 assertEquals(12, since.nextSequence(), "found without a leader, and without reading the log");
             }
-            final Starts impatient = new Starts(alone, alone.starts().clients(), 0, Duration.ofMillis(300));
+            final Starts impatient = new Starts(alone, alone.starts().access(), 0, Duration.ofMillis(300));
             assertTrue(assertThrows(SynodException.class, () -> impatient.subscribe(Start.now(), handler))
                 .isRetrySafe());
         }
@@ -304,7 +304,7 @@ final class StartPositionsTest
         final SynodClient client = SynodClient.builder(TestCluster.membersOn(TestCluster.freePorts(1))).connect();
         try (client)
         {
-            final Starts impatient = new Starts(client, client.starts().clients(), 0, Duration.ofMillis(100));
+            final Starts impatient = new Starts(client, client.starts().access(), 0, Duration.ofMillis(100));
             assertFails(Reason.UNREACHABLE, () -> impatient.subscribe("a", Start.now(), handler));
 
             assertEquals(Reason.INTERRUPTED, reasonAfter(client, waiter ->

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
+import io.synod.client.loop.WaitCause;
 import io.synod.failure.Reason;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.MemberSet;
@@ -29,7 +30,7 @@ import io.synod.transport.keys.Keys;
  * @param clusterName the client's cluster name.
  * @param transport   has the client's credentials, if any.
  */
-record SilenceProbe(String clusterName, TransportConfig transport)
+public record SilenceProbe(String clusterName, TransportConfig transport)
 {
     private static final int TIMEOUT_MS = 250;
 
@@ -44,7 +45,7 @@ record SilenceProbe(String clusterName, TransportConfig transport)
     }
 
     /** Probes all members concurrently. Blocks for up to two seconds, plus the time to resolve host names. */
-    WaitCause find(final MemberAddresses members, final boolean wasServed)
+    public WaitCause find(final MemberAddresses members, final boolean wasServed)
     {
         final Keys keys;
         try

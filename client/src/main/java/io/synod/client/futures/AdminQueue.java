@@ -6,13 +6,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 
 import io.synod.SynodException;
-import io.synod.client.aeron.AdminCall;
-import io.synod.client.aeron.LogRoute;
-import io.synod.client.aeron.RemoteClient;
+import io.synod.client.loop.AdminCall;
+import io.synod.client.loop.LogRoute;
+import io.synod.client.loop.RemoteClient;
 import io.synod.failure.Reason;
 import io.synod.support.QueueMemory;
 
-/** Passes administrative calls from any thread to the polling thread, which runs them one at a time. */
+/** Passes administrative calls from any thread to the loop, which runs them one at a time. */
 final class AdminQueue
 {
     private record Pending(AdminCall call, CompletableFuture<Void> over)
@@ -24,7 +24,7 @@ final class AdminQueue
 
     private final Queue<Pending> added =
         new LinkedBlockingQueue<>((int)Math.min(Integer.MAX_VALUE, QueueMemory.bytes() / CALL_BYTES));
-    /** The call whose request has been started, or null. Used only by the polling thread. */
+    /** The call whose request has been started, or null. Used only by the loop. */
     private Pending begun;
     private volatile boolean isClosed;
     private volatile Throwable fault;
@@ -79,7 +79,7 @@ final class AdminQueue
         return added.isEmpty();
     }
 
-    /** Call this after each poll. */
+    /** Call this in each visit, before the connection works. */
     int work(final RemoteClient client)
     {
         final Pending first = added.peek();

@@ -14,19 +14,19 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-import io.synod.client.aeron.WaitCause;
+import io.synod.client.loop.WaitCause;
 import io.synod.spi.CommandTracker;
 import io.synod.support.Causes;
 import io.synod.support.Uncaught;
 
 /**
- * The future of a command's sequence or answer. It completes in two stages. First the polling thread <i>settles</i> it,
+ * The future of a command's sequence or answer. It completes in two stages. First the loop <i>settles</i> it,
  * which sets the outcome and wakes waiting threads. Then another thread runs the callbacks. So a callback never delays
- * polling, and may wait for another command.
+ * the loop, and may wait for another command.
  *
  * @param <T> the type of the result.
  */
-final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker.Watched<T>
+final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker.Watched<T>, Callbacks.Due
 {
     @SuppressWarnings("rawtypes")
     private static final AtomicReferenceFieldUpdater<AppendFuture, Object> STATE =
@@ -50,6 +50,12 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
         default void onWaiting(final int change)
         {
             // Only a queue that pauses needs to know.
+        }
+
+        /** Blocks a thread that waits for the outcome. */
+        default void park(final long maxNs)
+        {
+            LockSupport.parkNanos(this, maxNs);
         }
 
         /** Called when the application completes or cancels the future. */
@@ -114,6 +120,8 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
     private volatile Object state;
     private final Owner owner;
     private volatile Translation<T, ?> translation;
+    /** What settles this future, if the answer has arrived and no thread has taken that yet; otherwise null. */
+    private volatile Continuation<T> continuation;
 
     /** {@code waitCause} explains timeouts. */
     AppendFuture(final Owner owner, final Supplier<WaitCause> waitCause)
@@ -177,6 +185,39 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
         }
     }
 
+    /** Lets the thread that waits run the continuation, which saves a hand-off through the callback thread. */
+    void defer(final Continuation<T> next)
+    {
+        continuation = next;
+        if (state instanceof Thread waiter)
+        {
+            LockSupport.unpark(waiter);
+        }
+    }
+
+    /** Runs the continuation, unless there is none, or another thread has taken it. */
+    void runContinuation()
+    {
+        final Continuation<T> next = continuation;
+        if (next != null)
+        {
+            continuation = null;
+            next.run();
+        }
+    }
+
+    /** The future must not retain the answer. */
+    void forgetContinuation()
+    {
+        continuation = null;
+    }
+
+    /** Whether anything waits for the callback thread to get to this future. */
+    boolean needsCallbackThread()
+    {
+        return hasCallbacks() || !isDone() && !(state instanceof Thread);
+    }
+
     private static boolean isOpen(final Object state)
     {
         return state == null || state instanceof Thread;
@@ -189,7 +230,8 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
         {
             if (STATE.compareAndSet(this, current, next))
             {
-                LockSupport.unpark((Thread)current);
+                // A waiter that runs the continuation is awake.
+                LockSupport.unpark(current == Thread.currentThread() ? null : (Thread)current);
                 return true;
             }
         }
@@ -203,22 +245,18 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
     private long waitAlone(final long timeoutNs)
     {
         final Thread self = Thread.currentThread();
+        runContinuation();
         if (state != null || ForkJoinTask.inForkJoinPool() || !STATE.compareAndSet(this, null, self))
         {
             return timeoutNs;
         }
         final long startNs = System.nanoTime();
         long leftNs = timeoutNs;
+        runContinuation();
         while (state instanceof Thread && !self.isInterrupted() && leftNs > 0)
         {
-            if (timeoutNs == Long.MAX_VALUE)
-            {
-                LockSupport.park(this);
-            }
-            else
-            {
-                LockSupport.parkNanos(this, leftNs);
-            }
+            owner.park(timeoutNs == Long.MAX_VALUE ? timeoutNs : leftNs);
+            runContinuation();
             leftNs = timeoutNs - (System.nanoTime() - startNs);
         }
         return leftNs;
@@ -280,7 +318,8 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
     }
 
     /** Runs the callbacks. Call this once, after {@link #settle}. */
-    void runCallbacks()
+    @Override
+    public void runCallbacks()
     {
         try
         {

@@ -4,7 +4,7 @@ package io.synod.client.futures;
 import java.util.List;
 import java.util.function.Supplier;
 
-import io.synod.client.aeron.WaitCause;
+import io.synod.client.loop.WaitCause;
 
 /**
  * What the application has done with a request's future, and with those derived from it. They share this object, so

@@ -33,7 +33,7 @@ final class CallbackThreads implements Callbacks
     private static final long IDLE_TIMEOUT_NS = 1_000_000_000L;
 
     private final Executor timer;
-    private final Queue<AppendFuture<?>> settled = new ConcurrentLinkedQueue<>();
+    private final Queue<Due> settled = new ConcurrentLinkedQueue<>();
     private final Set<Worker> workers = ConcurrentHashMap.newKeySet();
     /** The worker that takes new futures; null after an idle period. Any other exits when its callback returns. */
     private final AtomicReference<Worker> current = new AtomicReference<>();
@@ -59,7 +59,7 @@ final class CallbackThreads implements Callbacks
     }
 
     @Override
-    public void add(final AppendFuture<?> future)
+    public void add(final Due future)
     {
         settled.add(future);
     }
@@ -176,7 +176,7 @@ final class CallbackThreads implements Callbacks
             {
                 while (current.get() == this)
                 {
-                    final AppendFuture<?> future = settled.poll();
+                    final Due future = settled.poll();
                     if (future != null)
                     {
                         runCallbacks(future);
@@ -200,7 +200,7 @@ final class CallbackThreads implements Callbacks
         }
 
         @SuppressWarnings("NonAtomicVolatileUpdate")
-        private void runCallbacks(final AppendFuture<?> future)
+        private void runCallbacks(final Due future)
         {
             taken++;
             future.runCallbacks();

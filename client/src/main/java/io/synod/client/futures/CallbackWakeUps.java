@@ -4,15 +4,15 @@ package io.synod.client.futures;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Decides when the polling thread wakes the thread that runs callbacks. Many futures have no callback, and a wake-up
+ * Decides when the loop wakes the thread that runs callbacks. Many futures have no callback, and a wake-up
  * costs more than all other work for a future. Such futures still pass through that thread, because a callback can be
- * attached at any moment, but they do so in groups. Only the polling thread may use this.
+ * attached at any moment, but they do so in groups. Only the loop may use this.
  */
 final class CallbackWakeUps
 {
     /** Far below {@link QueueCapacity#MAX_WAITING}, because these futures still count toward it. */
     static final int MAX_DEFERRED = 256;
-    /** Shorter than the polling thread's first sleep, after which it checks again. */
+    /** Shorter than the time after which the loop visits a busy task again. */
     static final long MAX_DELAY_NS = 900_000L;
 
     private final Runnable wake;
@@ -37,11 +37,25 @@ final class CallbackWakeUps
         isUrgent |= hasCallbacks;
     }
 
-    /** Call this after each poll. {@code isBackedUp} tells that requests are waiting for callbacks to start. */
+    boolean hasDeferred()
+    {
+        return deferred > 0;
+    }
+
+    /** Call this after each visit. {@code isBackedUp} tells that requests are waiting for callbacks to start. */
     void afterPoll(final boolean isBackedUp)
     {
         if (deferred > 0 &&
             (isUrgent || isBackedUp || deferred >= MAX_DEFERRED || clock.nanoTime() - firstNs >= MAX_DELAY_NS))
+        {
+            flush();
+        }
+    }
+
+    /** Wakes the thread now, if any future is waiting for it. */
+    void flush()
+    {
+        if (deferred > 0)
         {
             deferred = 0;
             isUrgent = false;

@@ -1,61 +1,96 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client.futures;
 
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import org.agrona.concurrent.SystemNanoClock;
+import io.synod.client.loop.ClientLoop;
 
 /** What the queues of a client and of its children share: their threads and their memory. Thread-safe. */
-final class ClientContext
+final class ClientContext implements AppendFuture.Owner
 {
+    final ClientLoop loop;
     final Callbacks callbacks;
-    /** Only for the polling thread. */
+    /** Only for the loop. */
     final CallbackWakeUps wakeUps;
-    final QueueCapacity.Budgets budgets;
+    final QueueCapacity.Budgets budgets = QueueCapacity.Budgets.ofProcess();
     final Set<Gap> unseenGaps = ConcurrentHashMap.newKeySet();
     /** The ledgers that have commands of a {@link LedgerTracker}. */
     final Set<CommandLedger> holdingLedgers = ConcurrentHashMap.newKeySet();
     private final AtomicInteger waitingCallbacks = new AtomicInteger();
-    private volatile Thread poller;
+    /** The clients that have a request or a connection. No others are kept, so a dropped log leaks no memory. */
+    private final Set<FutureClient> active = ConcurrentHashMap.newKeySet();
+    private volatile boolean isEnded;
+    private volatile Throwable fault;
+    /** The sum of the clients' request buffers. Only for the loop. */
+    long buffersLength;
 
-    ClientContext(final Callbacks callbacks)
+    ClientContext(final ClientLoop loop, final Callbacks callbacks)
     {
-        this(callbacks, QueueCapacity.Budgets.ofProcess());
-    }
-
-    ClientContext(final Callbacks callbacks, final QueueCapacity.Budgets budgets)
-    {
+        this.loop = loop;
         this.callbacks = callbacks;
-        wakeUps = new CallbackWakeUps(callbacks::wake, SystemNanoClock.INSTANCE);
-        this.budgets = budgets;
+        wakeUps = new CallbackWakeUps(callbacks::wake, loop::nanoTime);
     }
 
-    /** Called by the polling thread before it polls for the first time. */
-    void onPolling()
+    void add(final FutureClient client)
     {
-        poller = Thread.currentThread();
+        active.add(client);
+        if (isEnded)
+        {
+            client.close(fault);
+        }
     }
 
-    boolean isPolling()
+    void remove(final FutureClient client)
     {
-        return Thread.currentThread() == poller;
+        active.remove(client);
     }
 
-    /** False on the polling thread, which may be an event loop, because only it completes requests. */
+    List<FutureClient> active()
+    {
+        return List.copyOf(active);
+    }
+
+    /** Closes all clients, now and when they become active. {@code reason} is a fault, or null. */
+    void end(final Throwable reason)
+    {
+        // Never write null, which could erase a fault that another thread has just recorded.
+        if (reason != null && fault == null)
+        {
+            fault = reason;
+        }
+        isEnded = true;
+        active.forEach(client -> client.close(fault));
+    }
+
+    /** False on the loop, and on an event loop that runs the callbacks, because requests need these threads. */
     boolean canWait()
     {
-        return !isPolling() && (!callbacks.isInside() || CallbackThreads.isCurrent());
+        return !loop.isInside() && (!callbacks.isInside() || CallbackThreads.isCurrent());
     }
 
     /** Called with 1 before any thread waits for a request to be sent or answered, and with -1 afterwards. */
-    void onWaiting(final int change)
+    @Override
+    public void onWaiting(final int change)
     {
         if (CallbackThreads.isCurrent())
         {
             waitingCallbacks.addAndGet(change);
         }
+    }
+
+    @Override
+    public void onCallbacks(final int answerLength)
+    {
+        // The future of an administrative call takes no capacity.
+    }
+
+    @Override
+    public void park(final long maxNs)
+    {
+        loop.host().park(maxNs);
     }
 
     /** Whether a callback waits for a request. Requests must then not wait for callbacks. */

@@ -167,8 +167,10 @@ final class CommandLedger
         }
         if (gap.add() == 2 && !gap.isSeen())
         {
-            System.getLogger("io.synod").log(Level.WARNING, "a command has failed, and later commands of its thread " +
-                "fail too until the application checks one of their futures: " + gap.cause);
+            final RuntimeException cause = gap.cause;
+            context.loop.runInBackground(() -> System.getLogger("io.synod").log(Level.WARNING, "a command has " +
+                "failed, and later commands of its thread fail too until the application checks one of their " +
+                "futures: " + cause));
         }
     }
 

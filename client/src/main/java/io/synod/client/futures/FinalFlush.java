@@ -4,11 +4,9 @@ package io.synod.client.futures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
 import io.synod.handle.CloseWait;
-import io.synod.handle.Interrupts;
 
 /**
  * The first step of closing a log or a producer: waits for the commands that are queued now, and counts the ones that
@@ -18,7 +16,6 @@ final class FinalFlush
 {
     /** The wait without a leader, if the application gets every failure through a callback or a waiting thread. */
     private static final long HANDLED_STALL_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final long PARK_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final ClientContext context;
     private final List<AppendFuture<?>> pending = new ArrayList<>();
@@ -49,24 +46,23 @@ final class FinalFlush
 
     private void await()
     {
-        final CloseWait wait = new CloseWait(System.nanoTime());
-        boolean wasInterrupted = false;
+        final CloseWait wait = new CloseWait(context.loop.nanoTime());
         context.onWaiting(1);
         try
         {
-            while (wait.continues(pending.size(), System.nanoTime()) &&
-                (wait.stalledNs(System.nanoTime()) < HANDLED_STALL_NS || pending.stream().anyMatch(this::isAwaited)))
-            {
-                wasInterrupted |= Thread.interrupted();
-                LockSupport.parkNanos(PARK_NS);
-                pending.removeIf(AppendFuture::isOver);
-            }
+            context.loop.await(() -> !continues(wait, context.loop.nanoTime()), Long.MAX_VALUE);
         }
         finally
         {
             context.onWaiting(-1);
-            Interrupts.restore(wasInterrupted);
         }
+    }
+
+    private boolean continues(final CloseWait wait, final long nowNs)
+    {
+        pending.removeIf(AppendFuture::isOver);
+        return wait.continues(pending.size(), nowNs) &&
+            (wait.stalledNs(nowNs) < HANDLED_STALL_NS || pending.stream().anyMatch(this::isAwaited));
     }
 
     private boolean isAwaited(final AppendFuture<?> future)

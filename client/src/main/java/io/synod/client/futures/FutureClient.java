@@ -3,65 +3,76 @@ package io.synod.client.futures;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
-import org.agrona.CloseHelper;
-import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.AgentTerminationException;
-
 import io.synod.client.AdminRequests;
-import io.synod.client.aeron.AdminCall;
-import io.synod.client.aeron.RemoteClient;
-import io.synod.client.aeron.WaitCause;
+import io.synod.client.ClientCore;
+import io.synod.client.loop.AdminCall;
+import io.synod.client.loop.LoopTask;
+import io.synod.client.loop.RemoteClient;
+import io.synod.client.loop.WaitCause;
 import io.synod.failure.Reason;
 import io.synod.support.Causes;
 import io.synod.support.QueueMemory;
 import io.synod.transport.client.StartFound;
 
 /**
- * Serves the future-based API of one log: its commands, queries and administrative calls. They share one connection,
- * until a fault ends this client. Any thread may add requests, and one thread polls. The client of the main log also
- * polls its <i>children</i>, which are the clients of named logs and producers.
+ * Serves the future-based API of one log or producer: its commands, queries and administrative calls. They share one
+ * connection, until a fault ends this client. Any thread may add requests, and the loop sends them. A client that stays
+ * idle closes its session and its connection, and costs nothing until its next request.
  */
-public final class FutureClient implements Agent, AutoCloseable
+public final class FutureClient extends LoopTask
 {
+    /** The linger time of a client that connects without a request, and stays connected. */
+    static final long FOREVER = Long.MAX_VALUE;
+
     private static final long END_LOOKUP_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final WaitCause SLOW_CALLBACKS = new WaitCause(Reason.TIMED_OUT, "the client sends nothing while " +
         "earlier responses wait for their callbacks. Make the callbacks faster, or raise " + QueueMemory.PROPERTY);
 
-    private final Supplier<RemoteClient> clients;
+    private final RemoteClient.Opener opener;
+    private final long lingerNs;
     private final ClientContext context;
     /** Separate queues, so that a query that waits for a later command does not block that command. */
     private final RequestQueue commands;
     private final RequestQueue queries;
     private final AdminQueue adminCalls = new AdminQueue();
-    /** Empty unless this is the client of the main log. */
-    final ChildClients children = new ChildClients(this::wake);
-    private final Polled polled;
-    /** Null before the start, and while this is an idle child. */
+    /** Whether the context lists this client as active; stays true after it has ended. */
+    private final AtomicBoolean isListed = new AtomicBoolean();
+    /** Null while this is idle. */
     private volatile RemoteClient client;
-    /** Whether there is nothing to do, so that the thread may sleep for a while. */
-    private volatile boolean isResting;
+    private volatile boolean isClosed;
 
-    /** Starts polling. {@code start} makes a thread poll this client. */
+    // Used only by the loop.
+    private boolean hasFailedRequests;
+    private long usedNs;
+    private int bufferLength;
+
     FutureClient(
-        final Supplier<RemoteClient> clients,
-        final Function<FutureClient, Polled> start,
-        final ClientContext context,
-        final CommandLedger ledger)
+        final RemoteClient.Opener opener, final long lingerNs, final ClientContext context, final CommandLedger ledger)
     {
-        this.clients = clients;
+        super(context.loop);
+        this.opener = opener;
+        this.lingerNs = lingerNs;
         this.context = context;
         commands = new RequestQueue(context, ledger, this::waitCause, this::wake);
         queries = new RequestQueue(context, ledger, this::waitCause, this::wake);
-        polled = start.apply(this);
     }
 
-    private void wake()
+    void wake()
     {
-        polled.wake();
+        list();
+        signal();
+    }
+
+    private void list()
+    {
+        if (!isListed.get() && isListed.compareAndSet(false, true))
+        {
+            context.add(this);
+        }
     }
 
     public RequestQueue commands()
@@ -74,12 +85,8 @@ public final class FutureClient implements Agent, AutoCloseable
         return queries;
     }
 
-    boolean isResting()
-    {
-        return isResting;
-    }
-
-    private WaitCause waitCause()
+    /** Why requests are waiting. */
+    public WaitCause waitCause()
     {
         if (commands.isBackedUp() || queries.isBackedUp())
         {
@@ -89,47 +96,30 @@ public final class FutureClient implements Agent, AutoCloseable
         return started == null ? WaitCause.CONNECTING : started.waitCause();
     }
 
-    void onError(final Throwable error)
-    {
-        final boolean isWrapped = error instanceof AgentTerminationException && error.getCause() != null;
-        final Throwable cause = isWrapped ? error.getCause() : error;
-        // It is no fault if the log is closed before the polling thread has connected.
-        end(client == null && Causes.reasonOf(cause) == Reason.CLOSED ? null : cause);
-    }
-
-    /** Rejects unsent and future requests. Does not wait for the polling thread. */
-    void end(final Throwable fault)
-    {
-        commands.close(fault);
-        queries.close(fault);
-        adminCalls.close(fault);
-        children.end(fault);
-    }
-
     /** Whether a fault has stopped this client, so that another can be started. */
     boolean hasEnded()
     {
-        return commands.hasFailed() || polled.hasFailed();
+        return commands.hasFailed();
     }
 
-    /** Runs an administrative call on the polling thread. Cancelling the future ends the call. */
+    /** Runs an administrative call on the loop, which also completes the future. Cancelling it ends the call. */
     public CompletableFuture<Void> call(final AdminCall call)
     {
         final CompletableFuture<Void> over = adminCalls.add(call);
-        polled.wake();
+        wake();
         return over;
     }
 
     /**
      * Runs an administrative call for the application. As with a command, the future's callbacks do not run on the
-     * polling thread. Completing the future ends the call.
+     * loop. Completing the future ends the call.
      *
      * @param result returns the result when the call is over, or throws.
      */
     @SuppressWarnings("FutureReturnValueIgnored")
     <T> CompletableFuture<T> call(final AdminCall call, final Supplier<T> result)
     {
-        final AppendFuture<T> future = new AppendFuture<>(AppendFuture.Owner.NONE, this::waitCause);
+        final AppendFuture<T> future = new AppendFuture<>(context, this::waitCause);
         final CompletableFuture<Void> over = call(call);
         future.whenComplete((value, failure) -> over.cancel(false));
         over.thenApply(done -> result.get()).whenComplete((value, failure) ->
@@ -152,102 +142,165 @@ public final class FutureClient implements Agent, AutoCloseable
     }
 
     /**
-     * Fails all requests that were not sent; those that were sent but not acknowledged have an unknown outcome. Does
-     * not wait for callbacks.
+     * Fails all requests that were not sent, now and in future. The loop then fails those that were sent, and closes
+     * the session. {@code fault} is null if the log is closed without one.
      */
-    @Override
-    public void close()
+    void close(final Throwable fault)
     {
-        end(null);
-        polled.close();
+        refuse(fault);
+        isClosed = true;
+        signal();
+    }
+
+    private void refuse(final Throwable fault)
+    {
+        commands.close(fault);
+        queries.close(fault);
+        adminCalls.close(fault);
+    }
+
+    // Called by the loop.
+
+    @Override
+    protected void onTime(final long nowNs)
+    {
+        client.core().onTime(nowNs, commands, queries);
     }
 
     @Override
-    public void onStart()
+    protected int work(final long nowNs)
     {
-        context.onPolling();
-        client = clients.get().polledAfterOffers();
-        commands.sendOver(client);
-        queries.sendOver(client);
-    }
-
-    @Override
-    public int doWork()
-    {
-        client.core().pause(commands.isBackedUp(), queries.isBackedUp());
-        // Requests are offered before the poll, which transmits them.
-        final int sent = commands.send(client.obstacle()) + queries.send(client.queryObstacle()) + children.work();
-        client.onCommandsWaiting(!commands.isResting());
-        final int workCount = sent + client.poll(commands, queries) + adminCalls.work(client);
-        commands.afterPoll();
-        context.wakeUps.afterPoll(commands.isBackedUp() || queries.isBackedUp());
-        final boolean isAtRest = workCount == 0 && !hasRequests() && children.isResting();
-        if (isAtRest != isResting)
+        if (isClosed)
         {
-            isResting = isAtRest;
+            return end(nowNs);
         }
+        usedNs = hasRequests() ? nowNs : usedNs;
+        final boolean isWanted = lingerNs == FOREVER || hasRequests();
+        if (client != null && (client.isClosing() || !isWanted && nowNs - usedNs >= lingerNs) && !tryLeave(nowNs))
+        {
+            return 0;
+        }
+        if (client == null && !isWanted)
+        {
+            unlist();
+            return 0;
+        }
+        if (client == null)
+        {
+            use(opener.open(this));
+            onTime(nowNs);
+        }
+        return serve(nowNs);
+    }
+
+    private int serve(final long nowNs)
+    {
+        final ClientCore core = client.core();
+        commands.refuseAfterGap();
+        core.pause(commands.isBackedUp(), queries.isBackedUp());
+        final int sent = commands.send(core.obstacle()) + queries.send(core.queries().obstacle());
+        client.onCommandsWaiting(!commands.isResting());
+        final int workCount = sent + adminCalls.work(client) + client.work(nowNs);
+        context.wakeUps.afterPoll(commands.isBackedUp() || queries.isBackedUp());
+        // Each buffer has grown to hold its largest burst. Together they must not fill the memory.
+        if (context.buffersLength - bufferLength > QueueMemory.bytes())
+        {
+            core.trim();
+        }
+        countBuffer(core.bufferLength());
         return workCount;
     }
 
-    /** Whether a request is unsent or in flight. Only the polling thread may call this and the next six methods. */
-    boolean hasRequests()
+    private void countBuffer(final int length)
+    {
+        context.buffersLength += length - bufferLength;
+        bufferLength = length;
+    }
+
+    private boolean hasRequests()
     {
         return !(commands.isResting() && queries.isResting() && adminCalls.isResting());
     }
 
-    /** Whether the thread may sleep this long: no work is pending here or in a child, and keep-alives stay on time. */
-    boolean maySleep(final long sleepNs)
+    private void use(final RemoteClient connection)
     {
-        return !hasRequests() && children.isResting() && sleepNs <= client.times().keepAliveIntervalNs() / 4;
+        client = connection;
+        commands.sendOver(connection);
+        queries.sendOver(connection);
     }
 
-    boolean isStarted()
+    private boolean tryLeave(final long nowNs)
     {
-        return client != null;
+        // No later visit may come to wake the callback thread.
+        context.wakeUps.flush();
+        if (!client.tryClose(nowNs))
+        {
+            return false;
+        }
+        use(null);
+        countBuffer(0);
+        return true;
     }
 
-    /** The size of the connection's request buffer in bytes, which has grown to hold the largest burst. */
-    int bufferLength()
+    private void unlist()
     {
-        return client == null ? 0 : client.core().bufferLength();
+        context.remove(this);
+        isListed.set(false);
+        if (hasRequests())
+        {
+            // A request was added while this client still counted as listed.
+            list();
+        }
     }
 
-    /** Frees the request buffer, if it is empty. */
-    void trim()
-    {
-        client.core().trim();
-    }
-
-    /** Gives up the connection, which the caller must close. {@link #onStart} opens another one. */
-    RemoteClient release()
-    {
-        final RemoteClient released = client;
-        client = null;
-        commands.sendOver(null);
-        queries.sendOver(null);
-        return released;
-    }
-
-    /** Fails all requests, because nothing is polled any more. */
-    void failRequests()
-    {
-        commands.end();
-        queries.end();
-        adminCalls.close(null);
-    }
-
-    @Override
-    public void onClose()
+    private int end(final long nowNs)
     {
         failRequests();
-        children.prepareClose();
-        // Close the connections last, because that waits briefly for the leaders.
-        CloseHelper.closeAll(children::close, client);
+        if (client != null && !tryLeave(nowNs))
+        {
+            return 0;
+        }
+        forget();
+        finish();
+        return 1;
+    }
+
+    private void failRequests()
+    {
+        if (!hasFailedRequests)
+        {
+            commands.end();
+            queries.end();
+            hasFailedRequests = true;
+        }
+    }
+
+    private void forget()
+    {
+        isListed.set(true);
+        context.remove(this);
     }
 
     @Override
-    public String roleName()
+    protected boolean isBusy()
     {
-        return "synod-futures";
+        return hasRequests() || client.isClosing() || context.wakeUps.hasDeferred();
+    }
+
+    @Override
+    protected void onOpenFailure(final Throwable failure)
+    {
+        fail(failure);
+    }
+
+    @Override
+    protected void onFailure(final Throwable failure)
+    {
+        // It is no fault if the log is closed.
+        refuse(Causes.reasonOf(failure) == Reason.CLOSED && loop.fault() == null ? null : failure);
+        failRequests();
+        use(null);
+        countBuffer(0);
+        forget();
     }
 }

@@ -5,7 +5,6 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 import io.synod.Appender;
@@ -13,14 +12,13 @@ import io.synod.LogProducer;
 import io.synod.ProducerOptions;
 import io.synod.SynodException;
 import io.synod.client.ProducerCore;
-import io.synod.client.aeron.AdminCall;
-import io.synod.client.aeron.RemoteClient;
+import io.synod.client.loop.AdminCall;
+import io.synod.client.loop.RemoteClient;
 import io.synod.failure.Reason;
 import io.synod.protocol.ProducerDescriptor;
 
 /**
- * Implements {@link LogProducer}. It is polled as one of the {@link ChildClients} of the main log. While it is idle, it
- * has no connection and no session.
+ * Implements {@link LogProducer}. While it is idle, it has no connection and no session.
  */
 public final class FutureProducer implements LogProducer
 {
@@ -30,7 +28,7 @@ public final class FutureProducer implements LogProducer
     private final ProducerCore core;
     private final LogFutures futures;
     private volatile boolean isClosed;
-    /** The {@link Appender} code of a limit that makes {@link #open} fail, or 0. Used only by the polling thread. */
+    /** The {@link Appender} code of a limit that makes {@link #open} fail, or 0. Used only by the loop. */
     private long limitReached;
 
     /** The last two parameters are as for {@link LogFutures#newChild}. */
@@ -38,7 +36,7 @@ public final class FutureProducer implements LogProducer
         final String name,
         final ProducerOptions options,
         final LogFutures parent,
-        final Supplier<RemoteClient> childClients,
+        final RemoteClient.Opener opener,
         final long lingerNs)
     {
         if (!NAME.matcher(Objects.requireNonNull(name, "name must not be null")).matches())
@@ -47,7 +45,7 @@ public final class FutureProducer implements LogProducer
                 " printable ASCII characters without spaces, but is '" + name + "'");
         }
         core = new ProducerCore(name, Objects.requireNonNull(options, "options must not be null"), RANDOM.nextLong());
-        futures = parent.newChild(() -> childClients.get().asProducer(core), lingerNs);
+        futures = parent.newChild(task -> opener.open(task).asProducer(core), lingerNs);
     }
 
     /** Opens the first session. The producer is closed if that fails, or if the caller completes the future. */
@@ -77,7 +75,7 @@ public final class FutureProducer implements LogProducer
 
     private boolean isSettled(final RemoteClient client)
     {
-        final long obstacle = core.hasOpened() ? 0 : client.obstacle();
+        final long obstacle = core.hasOpened() ? 0 : client.core().obstacle();
         limitReached = RequestQueue.isFinal(obstacle) ? obstacle : 0;
         return core.hasOpened() || core.failure() != null || limitReached != 0;
     }

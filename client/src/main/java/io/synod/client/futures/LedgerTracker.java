@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 
-import io.synod.client.aeron.WaitCause;
+import io.synod.client.loop.WaitCause;
 import io.synod.failure.Reason;
 import io.synod.spi.CommandTracker;
 import io.synod.support.Causes;

@@ -2,14 +2,10 @@
 package io.synod.client.futures;
 
 import java.util.List;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import org.agrona.CloseHelper;
-import org.agrona.concurrent.IdleStrategy;
-
-import io.synod.client.aeron.RemoteClient;
+import io.synod.client.loop.ClientLoop;
+import io.synod.client.loop.RemoteClient;
 import io.synod.spi.CommandTracker;
 
 /**
@@ -21,8 +17,8 @@ public final class LogFutures implements AutoCloseable
     /** Longest wait for running callbacks when the log is closed. */
     private static final long CALLBACKS_TIMEOUT_NS = 10_000_000_000L;
 
-    private final Supplier<RemoteClient> clients;
-    private final Function<FutureClient, Polled> polling;
+    private final RemoteClient.Opener opener;
+    private final long lingerNs;
     private final Runnable refuseIfClosed;
     private final ClientContext context;
     private final CommandLedger ledger;
@@ -30,38 +26,29 @@ public final class LogFutures implements AutoCloseable
     private volatile FutureClient current;
 
     /**
-     * Starts no thread yet. Later there is one polling thread, and others for callbacks.
+     * Creates the instance for a main log, whose connection stays open from the first request until {@link #close}.
      *
-     * @param clients        opens a connection.
-     * @param idleStrategies creates the polling thread's idle strategy.
      * @param refuseIfClosed throws if the log was closed.
      */
     public LogFutures(
-        final Supplier<RemoteClient> clients,
-        final Supplier<IdleStrategy> idleStrategies,
+        final ClientLoop loop,
+        final Callbacks callbacks,
+        final RemoteClient.Opener opener,
         final Runnable refuseIfClosed)
     {
-        this(clients, refuseIfClosed, new ClientContext(new CallbackThreads()),
-            new DedicatedThread(idleStrategies)::start);
+        this(new ClientContext(loop, callbacks), opener, FutureClient.FOREVER, refuseIfClosed);
     }
 
-    /** Starts no thread: all work runs on an event loop, which stays open when this is closed. */
-    public LogFutures(final Supplier<RemoteClient> clients, final LoopPolling loop, final Runnable refuseIfClosed)
-    {
-        this(clients, refuseIfClosed, new ClientContext(loop),
-            client -> loop.start(client, client::isResting, client::onError));
-    }
-
-    LogFutures(
-        final Supplier<RemoteClient> clients,
-        final Runnable refuseIfClosed,
+    private LogFutures(
         final ClientContext context,
-        final Function<FutureClient, Polled> polling)
+        final RemoteClient.Opener opener,
+        final long lingerNs,
+        final Runnable refuseIfClosed)
     {
-        this.clients = clients;
-        this.polling = polling;
-        this.refuseIfClosed = refuseIfClosed;
         this.context = context;
+        this.opener = opener;
+        this.lingerNs = lingerNs;
+        this.refuseIfClosed = refuseIfClosed;
         ledger = new CommandLedger(context);
         tracker = new LedgerTracker(ledger, context);
     }
@@ -72,15 +59,12 @@ public final class LogFutures implements AutoCloseable
     }
 
     /**
-     * Creates the instance for a named log or a producer. It shares this instance's threads, and is closed with it.
-     *
-     * @param childClients opens a connection that leaves the transport's work to other connections.
-     * @param lingerNs     how long the connection stays open without a request.
+     * Creates the instance for a named log, a producer or a lookup. It shares this instance's callbacks, and is closed
+     * with it. Its connection closes after {@code childLingerNs} without a request.
      */
-    public LogFutures newChild(final Supplier<RemoteClient> childClients, final long lingerNs)
+    public LogFutures newChild(final RemoteClient.Opener childOpener, final long childLingerNs)
     {
-        return new LogFutures(childClients, refuseIfClosed, context,
-            child -> client().children.add(child, lingerNs));
+        return new LogFutures(context, childOpener, childLingerNs, refuseIfClosed);
     }
 
     /** Returns the running client, and starts one if necessary. A new client has no session yet. */
@@ -95,7 +79,12 @@ public final class LogFutures implements AutoCloseable
         refuseIfClosed.run();
         if (current == null || current.hasEnded())
         {
-            current = new FutureClient(clients, polling, context, ledger);
+            final FutureClient started = new FutureClient(opener, lingerNs, context, ledger);
+            if (lingerNs == FutureClient.FOREVER)
+            {
+                started.wake();
+            }
+            current = started;
         }
         return current;
     }
@@ -105,17 +94,17 @@ public final class LogFutures implements AutoCloseable
         return current;
     }
 
-    /**
-     * Fails the unsent commands because the node has stopped. This is not left to the polling thread, which might take
-     * seconds to notice the stop if it is connecting to the media driver.
-     */
+    /** Fails the unsent commands of this log and its children at once, because the node has stopped. */
     public void onFault(final Throwable fault)
     {
-        final FutureClient last = last();
-        if (last != null)
-        {
-            last.end(fault);
-        }
+        context.end(fault);
+    }
+
+    /** Runs a task on the thread of the callbacks. */
+    public void execute(final Runnable task)
+    {
+        context.callbacks.add(task::run);
+        context.callbacks.wake();
     }
 
     /** Whether the caller is a callback of one of the futures, and so must not wait for callbacks. */
@@ -137,20 +126,28 @@ public final class LogFutures implements AutoCloseable
     /** As {@link #flush}, and for all children too. */
     public Runnable flushAll()
     {
-        final FutureClient last = last();
-        final Stream<CommandLedger> children = last == null ? Stream.empty() : last.children.ledgers();
+        final Stream<CommandLedger> children = context.active().stream().map(client -> client.commands().ledger());
         return new FinalFlush(context, Stream.of(Stream.of(ledger), children, context.holdingLedgers.stream())
             .flatMap(ledgers -> ledgers).distinct().toList()).run(gap -> true);
     }
 
     /**
-     * Closes the connection without waiting for callbacks. By now {@code refuseIfClosed} must throw, so that no new
-     * client starts.
+     * Closes the connection without waiting for callbacks. A main log also closes its children, and waits until their
+     * futures have failed. By now {@code refuseIfClosed} must throw, so that no new client starts.
      */
     @Override
     public void close()
     {
-        CloseHelper.close(last());
+        final FutureClient last = last();
+        if (lingerNs == FutureClient.FOREVER)
+        {
+            context.end(null);
+            context.loop.awaitClosed(() -> context.active().stream().allMatch(FutureClient::isFinished));
+        }
+        else if (last != null)
+        {
+            last.close(null);
+        }
     }
 
     /** Waits for running callbacks, for a few seconds at most. Callbacks must not call this. */

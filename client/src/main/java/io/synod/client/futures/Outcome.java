@@ -33,7 +33,7 @@ public record Outcome<T>(
         return new Outcome<>(null, null, next, null);
     }
 
-    /** For a command that is appended, not submitted. The polling thread calls both functions. */
+    /** For a command that is appended, not submitted. The loop calls both functions. */
     public static <T> Outcome<T> appended(final LongFunction<T> ofAck, final UnaryOperator<Throwable> ofFailure)
     {
         return new Outcome<>(ofAck, null, null, ofFailure);

@@ -16,7 +16,7 @@ import io.synod.support.ByteBudget;
  *   bytes of requests      |-------------|                            callers wait
  *   bytes of answers                     |----------------|           the queue sends nothing new
  * </pre>
- * The polling thread frees the bytes of requests, so even a callback can wait for those.
+ * The loop frees the bytes of requests, so even a callback can wait for those.
  */
 final class QueueCapacity implements AppendFuture.Owner
 {
@@ -92,11 +92,15 @@ final class QueueCapacity implements AppendFuture.Owner
         final long bytes = bytesOf(length);
         if (!context.canWait())
         {
-            // The polling thread, which may be an event loop, cannot wait, because only it frees capacity.
+            // An event loop cannot wait, because only its callbacks free capacity.
             context.callbacks.freeCapacity(() ->
                 isClosed || permits.availablePermits() > 0 && (requests.hasSpaceFor(bytes) || requests.isEmpty()));
             requests.overdraw(bytes);
             permits.overdraw();
+        }
+        else if (context.loop.host().runsOnCallers() && !context.callbacks.isInside())
+        {
+            stepUntilAcquired(length);
         }
         else if (context.callbacks.isInside())
         {
@@ -107,6 +111,18 @@ final class QueueCapacity implements AppendFuture.Owner
         else
         {
             awaitPermitAndBytes(bytes);
+        }
+    }
+
+    private void stepUntilAcquired(final int length) throws InterruptedException
+    {
+        while (!tryAcquire(length))
+        {
+            if (Thread.interrupted())
+            {
+                throw new InterruptedException();
+            }
+            park(Long.MAX_VALUE);
         }
     }
 
@@ -174,6 +190,18 @@ final class QueueCapacity implements AppendFuture.Owner
     {
         answers.release(bytesOf(answerLength));
         permits.release();
+    }
+
+    /** Called when an answer no longer waits for the callback thread, but its future is not settled yet. */
+    void onContinued(final int answerLength)
+    {
+        answers.release(bytesOf(answerLength));
+    }
+
+    @Override
+    public void park(final long maxNs)
+    {
+        context.park(maxNs);
     }
 
     @Override

@@ -4,7 +4,6 @@ package io.synod.client.futures;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 import org.agrona.DirectBuffer;
 
@@ -13,7 +12,7 @@ import io.synod.Consistency;
 import io.synod.OrderedLog;
 import io.synod.ReplicatedStateMachine;
 import io.synod.client.TaggedCommands;
-import io.synod.client.aeron.RemoteClient;
+import io.synod.client.loop.RemoteClient;
 import io.synod.protocol.CommandList;
 import io.synod.support.AppendPart;
 
@@ -204,17 +203,18 @@ public sealed class Request<T>
     {
         if (consistency != null)
         {
-            return client.ask(buffer, 0, bytes.length, consistency);
+            return client.ask(buffer, consistency);
         }
         if (isTagged)
         {
-            return client.offerTagged(buffer, count);
+            return client.core().offerTagged(buffer, bytes.length, count, false);
         }
         if (count > 1 || isNumbered())
         {
             return client.offerAll(number, buffer, count);
         }
-        return outcome.isAppend() ? client.offer(buffer, 0, bytes.length) : client.submit(buffer, 0, bytes.length);
+        return outcome.isAppend() ?
+            client.core().offer(buffer, 0, bytes.length) : client.core().submit(buffer, 0, bytes.length);
     }
 
     void onAck(final long sequence)
@@ -222,32 +222,9 @@ public sealed class Request<T>
         future.settle(outcome.ofAck().apply(sequence), null);
     }
 
-    /**
-     * Settles the future, unless the application has a continuation.
-     *
-     * @param failure why there is no answer; null if there is one.
-     * @return the stage that the future now waits for; null if it is settled.
-     */
-    CompletionStage<T> onAnswer(final byte[] answer, final Throwable failure)
+    /** Settles the future, which has no continuation. {@code failure} is null if there is an answer. */
+    void onAnswer(final byte[] answer, final Throwable failure)
     {
-        final CompletionStage<T> rest = outcome.isContinued() ? runContinuation(answer, failure) : null;
-        if (rest == null)
-        {
-            future.settle(
-                outcome.ofAnswer() == null ? null : outcome.ofAnswer().apply(answer), outcome.converted(failure));
-        }
-        return rest;
-    }
-
-    private CompletionStage<T> runContinuation(final byte[] answer, final Throwable failure)
-    {
-        try
-        {
-            return outcome.next().apply(answer, failure);
-        }
-        catch (final Throwable ex)
-        {
-            return CompletableFuture.failedFuture(ex);
-        }
+        future.settle(outcome.ofAnswer() == null ? null : outcome.ofAnswer().apply(answer), outcome.converted(failure));
     }
 }

@@ -4,7 +4,6 @@ package io.synod.client.futures;
 import java.util.Iterator;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.LockSupport;
@@ -23,16 +22,15 @@ import io.synod.SynodException;
 import io.synod.UnknownOutcomeException;
 import io.synod.client.ClientCore;
 import io.synod.client.ProducerCore;
-import io.synod.client.aeron.LogRoute;
-import io.synod.client.aeron.RemoteClient;
-import io.synod.client.aeron.WaitCause;
+import io.synod.client.loop.LogRoute;
+import io.synod.client.loop.RemoteClient;
+import io.synod.client.loop.WaitCause;
 import io.synod.failure.Reason;
 import io.synod.protocol.Rejection;
-import io.synod.spi.CommandTracker;
 import io.synod.support.QueueMemory;
 
 /**
- * Passes requests from any thread to the polling thread, and keeps them until their futures complete. A client has one
+ * Passes requests from any thread to the loop, and keeps them until their futures complete. A client has one
  * queue for commands, and one for queries. Beyond its {@link QueueCapacity}, the caller blocks.
  */
 public final class RequestQueue implements AckHandler, AnswerHandler
@@ -45,14 +43,14 @@ public final class RequestQueue implements AckHandler, AnswerHandler
     private final CommandLedger ledger;
     private final Callbacks callbacks;
     private final Supplier<WaitCause> waitCause;
-    private final Runnable wakePoller;
+    private final Runnable wakeLoop;
     private final Queue<Request<?>> added = new ConcurrentLinkedQueue<>();
     private final QueueCapacity capacity;
     /** The fault that closed this queue; null if there was none. */
     private volatile Throwable fault;
     private volatile boolean isClosed;
 
-    // Used only by the polling thread.
+    // Used only by the loop.
 
     private final Long2ObjectHashMap<Request<?>> sent = new Long2ObjectHashMap<>();
     /** Wraps a request only while it is being sent, so that it retains none. */
@@ -60,18 +58,18 @@ public final class RequestQueue implements AckHandler, AnswerHandler
     private RemoteClient client;
     /** The request that was removed from the queue, but not sent yet. */
     private Request<?> next;
-    /** Whether an outcome has become unknown in the last poll. */
+    /** Whether an outcome has become unknown since the last visit. */
     private boolean hasGap;
 
-    /** {@code waitCause} explains timeouts, and {@code wakePoller} wakes the thread that sends the requests. */
+    /** {@code waitCause} explains timeouts, and {@code wakeLoop} makes the loop send the requests. */
     RequestQueue(
         final ClientContext context,
         final CommandLedger ledger,
         final Supplier<WaitCause> waitCause,
-        final Runnable wakePoller)
+        final Runnable wakeLoop)
     {
         this.ledger = ledger;
-        this.wakePoller = wakePoller;
+        this.wakeLoop = wakeLoop;
         this.waitCause = waitCause;
         this.context = context;
         callbacks = context.callbacks;
@@ -127,7 +125,7 @@ public final class RequestQueue implements AckHandler, AnswerHandler
     {
         ledger.onAdded(request);
         added.add(request);
-        wakePoller.run();
+        wakeLoop.run();
         if (isClosed)
         {
             failAdded(notSent());
@@ -235,28 +233,21 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         }
     }
 
-    /** Passes the answer or failure to the request, and queues its callbacks once it is settled. */
+    /** Passes the answer or failure to the request, and queues its callbacks. */
     private <T> void onAnswer(final Request<T> request, final byte[] answer, final RuntimeException reason)
     {
         final int answerLength = answer == null ? 0 : answer.length;
         release(request);
-        final CompletionStage<T> rest = request.onAnswer(answer, reason);
-        if (rest == null)
+        if (!request.outcome.isContinued())
         {
+            request.onAnswer(answer, reason);
             queueCallbacks(request, answerLength);
             return;
         }
-        // Wrapping an exception, as whenComplete does too, reads its message. That would count as seeing a Gap.
-        rest.handle((value, failure) ->
-        {
-            request.future.settle(value, failure == null ? null : CommandTracker.wrapped(failure));
-            queueCallbacks(request, answerLength);
-            if (!context.isPolling())
-            {
-                callbacks.wake();
-            }
-            return null;
-        });
+        final Continuation<T> continuation = new Continuation<>(request, answer, reason, capacity, callbacks);
+        capacity.onSettled(answerLength);
+        request.future.defer(continuation);
+        callbacks.add(continuation);
     }
 
     private void onAck(final Request<?> request, final long sequence)
@@ -282,7 +273,6 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         ledger.onOutcome(request);
     }
 
-    /** An answer counts only from now on. While its continuation waits for a later request, it must not pause that. */
     private void queueCallbacks(final Request<?> request, final int answerLength)
     {
         request.future.answerLength = answerLength;
@@ -309,7 +299,7 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         }
     }
 
-    // Called by the polling thread.
+    // Called by the loop.
 
     void sendOver(final RemoteClient newClient)
     {
@@ -329,6 +319,10 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         {
             next = added.poll();
         }
+        if (next != null)
+        {
+            client.checkSilence();
+        }
         // A closing thread may have failed an earlier request already. Sending this one would then leave a gap.
         while (next != null && !isClosed && trySend())
         {
@@ -346,7 +340,7 @@ public final class RequestQueue implements AckHandler, AnswerHandler
     }
 
     /** Fails the queued commands if they would pass a command whose outcome has just become unknown. */
-    void afterPoll()
+    void refuseAfterGap()
     {
         if (hasGap)
         {
@@ -358,7 +352,7 @@ public final class RequestQueue implements AckHandler, AnswerHandler
     /** Whether there is nothing to send, and nothing to wait for. */
     boolean isResting()
     {
-        return next == null && sent.isEmpty();
+        return next == null && sent.isEmpty() && added.isEmpty();
     }
 
     private boolean trySend()
@@ -409,7 +403,7 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         failAdded(reason);
     }
 
-    /** Fails all requests. Called when polling has stopped for good. */
+    /** Fails all requests. Called when the client has stopped for good. */
     void end()
     {
         isClosed = true;
@@ -472,7 +466,7 @@ public final class RequestQueue implements AckHandler, AnswerHandler
     private void onSettled(final long requestId, final Request<?> request)
     {
         sent.remove(requestId);
-        context.wakeUps.onSettled(request.future.hasCallbacks());
+        context.wakeUps.onSettled(request.future.needsCallbackThread());
     }
 
     @Override

@@ -3,7 +3,7 @@ package io.synod.client.futures;
 
 import java.util.concurrent.TimeoutException;
 
-import io.synod.client.aeron.WaitCause;
+import io.synod.client.loop.WaitCause;
 import io.synod.failure.Reason;
 import io.synod.failure.SynodFailure;
 

@@ -8,10 +8,10 @@
  *                         |                +--&gt; CommandLedger, Gap, FinalFlush: no command is lost unnoticed
  *                         |                     ^-- LedgerTracker: nor one that a layer above the log holds
  *                         +--&gt; AdminQueue
- *                         +--&gt; Polled, Callbacks: DedicatedThread and CallbackThreads, or LoopPolling for both
+ *                         +--&gt; Callbacks: CallbackThreads or ExecutorCallbacks, which also run a Continuation
  * </pre>
  *
- * May import: the API, {@code client.aeron}, {@code handle}.
+ * May import: the API, {@code client}, {@code client.loop} and {@code handle}.
  */
 @Internal
 package io.synod.client.futures;

@@ -22,11 +22,11 @@ import io.synod.LogSurvivors;
 import io.synod.NamedLogs;
 import io.synod.OrderedLog;
 import io.synod.SynodException;
-import io.synod.client.aeron.LogRoute;
 import io.synod.client.catalog.CatalogClient;
 import io.synod.client.catalog.CatalogEntry;
 import io.synod.client.catalog.CatalogLink;
 import io.synod.client.catalog.LogNames;
+import io.synod.client.loop.LogRoute;
 import io.synod.failure.Reason;
 import io.synod.protocol.MemberSet;
 import io.synod.spi.ExistingLogs;
@@ -118,7 +118,8 @@ public final class ClusterLogs implements NamedLogs
         final CompletableFuture<CatalogClient.Found> lookup = catalog.lookUp(name);
         try
         {
-            return open(lookup.get(LOOKUP_TIMEOUT_S, TimeUnit.SECONDS));
+            connector.loop.await(lookup, TimeUnit.SECONDS.toNanos(LOOKUP_TIMEOUT_S));
+            return open(lookup.get(0, TimeUnit.SECONDS));
         }
         catch (final InterruptedException ex)
         {

@@ -2,6 +2,7 @@
 package io.synod.client.logs;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 
 import io.synod.Appender;
 import io.synod.CommandHandler;
@@ -12,13 +13,16 @@ import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.client.AdminRequests;
 import io.synod.client.Members;
-import io.synod.client.aeron.AdminCall;
-import io.synod.client.aeron.ClientConnection;
-import io.synod.client.aeron.NamedSubscription;
-import io.synod.client.aeron.RemoteClient;
-import io.synod.client.aeron.RemoteSubscription;
 import io.synod.client.futures.FutureProducer;
 import io.synod.client.futures.LogFutures;
+import io.synod.client.loop.AdminCall;
+import io.synod.client.loop.LogEndpoint;
+import io.synod.client.loop.LogRoute;
+import io.synod.client.loop.LoopTask;
+import io.synod.client.loop.NamedSubscription;
+import io.synod.client.loop.RemoteAppender;
+import io.synod.client.loop.RemoteClient;
+import io.synod.client.loop.RemoteSubscription;
 import io.synod.client.sharing.SharedSources;
 import io.synod.support.SubjectFilter;
 import io.synod.transport.keys.Party;
@@ -71,16 +75,27 @@ public sealed class LogAccess permits NamedLogAccess
         connector.refuseIfEnded();
     }
 
-    ClientConnection connect()
+    /** Null for the main log. */
+    LogRoute route()
     {
-        refuseIfGone();
-        return connector.channels.newConnection();
+        return null;
     }
 
-    /** Opens a connection that the application polls. */
-    ClientConnection connectHandle()
+    /** Gives a task of the loop its connection. */
+    public RemoteClient connect(final LoopTask task)
     {
-        return connect();
+        refuseIfGone();
+        final RemoteClient client = new RemoteClient(
+            connector.loop.connect(task, route()), connector.owner.nearest(), connector.owner.maxCommandLength());
+        client.core().onSession(sessions::add);
+        return client;
+    }
+
+    /** Returns what a new handle connects to. */
+    LogEndpoint endpoint()
+    {
+        refuseIfGone();
+        return new LogEndpoint(connector.loop, route(), this::connect, connector.owner.maxCommandLength());
     }
 
     /** The member whose journal this process reads directly, or {@link AdminRequests#ALL} if there is none. */
@@ -90,16 +105,10 @@ public sealed class LogAccess permits NamedLogAccess
         return nearest == Members.NOBODY ? AdminRequests.ALL : nearest;
     }
 
-    public RemoteClient newClient()
+    /** Opens an appender or a querier, without checking rights. */
+    public RemoteAppender open(final RemoteAppender.Kind kind)
     {
-        return newClient(connectHandle());
-    }
-
-    private RemoteClient newClient(final ClientConnection connection)
-    {
-        final RemoteClient client = connector.newClient(connection);
-        client.core().onSession(sessions::add);
-        return client;
+        return connector.registerConnected(new RemoteAppender(endpoint(), kind, connector::remove));
     }
 
     /** See {@link OrderedLog#isOwn}. */
@@ -111,34 +120,34 @@ public sealed class LogAccess permits NamedLogAccess
     /** The formation id of the log that has replaced the first one at these addresses; 0 if none is known. */
     long replacedBy()
     {
-        return connector.channels.replacedBy();
+        return connector.loop.replacedBy();
     }
 
     public Appender newAppender()
     {
         party().requireLog(Right.APPEND);
-        return newClient().asAppender();
+        return open(RemoteAppender.Kind.APPENDER);
     }
 
     public CompletableFuture<LogProducer> openProducer(final String name, final ProducerOptions options)
     {
         require(Right.APPEND);
         connector.refuseIfEnded();
-        return new FutureProducer(name, options, connector.futures, this::newChildClient, LogConnector.LINGER_NS)
-            .open();
+        return new FutureProducer(name, options, connector.futures, this::connect, LogConnector.LINGER_NS).open();
     }
 
-    /** Opens a connection for a producer's or named log's futures. The I/O thread of the main log polls it. */
-    RemoteClient newChildClient()
+    /** Returns futures with a separate connection, so that a waiting call delays no other. The caller closes them. */
+    LogFutures newCalls(final UnaryOperator<RemoteClient> purpose)
     {
-        return newClient(connect().withoutSharedWork());
+        refuseIfGone();
+        return connector.futures.newChild(task -> purpose.apply(connect(task)), LogConnector.LINGER_NS);
     }
 
     /** Returns a factory for subscriptions whose start must be looked up. Throws if the log may not be read. */
     public Starts starts(final OrderedLog log)
     {
         party().requireLog(Right.READ);
-        return new Starts(log, this::newClient, localMember(), Starts.TIMEOUT);
+        return new Starts(log, this, localMember(), Starts.TIMEOUT);
     }
 
     /** The filter is null for all commands. */
@@ -149,7 +158,7 @@ public sealed class LogAccess permits NamedLogAccess
         party().requireLog(Right.READ);
         refuseIfGone();
         final CommandHandler reader = readerOf(log, handler);
-        return connector.register(sourcesFor(filter).subscribe(fromSequence, reader, connector::remove));
+        return connector.registerConnected(sourcesFor(filter).subscribe(fromSequence, reader, connector::remove));
     }
 
     /** Returns the handler that receives the stored commands, and passes them on to the application's handler. */
@@ -169,12 +178,12 @@ public sealed class LogAccess permits NamedLogAccess
         SubscriptionNames.check(name);
         SubscriptionNames.check(fromSequence);
         party().requireLog(Right.READ);
-        return connector.register(new NamedSubscription(connectHandle(), connector.owner.times(), name,
+        return connector.registerConnected(new NamedSubscription(endpoint(), name,
             fromSequence, filter == null ? SubjectFilter.NO_FILTER_ID : filter.id(),
             from -> log.subscribe(Start.sequence(from), handler),
             localMember() == AdminRequests.ALL ? null :
                 from -> sourcesFor(filter).subscribe(from, handler, closed -> {}),
-            connector::remove, connector.owner.fault()));
+            connector.futures::execute, connector::remove));
     }
 
     /** A filtered subscription shares its stream with no other. */
@@ -186,10 +195,10 @@ public sealed class LogAccess permits NamedLogAccess
     private SharedSources newSources(final SubjectFilter filter)
     {
         return new SharedSources((from, formation, handler) ->
-            new RemoteSubscription(connectHandle(), connector.owner.times(), from, formation, filter, handler));
+            new RemoteSubscription(endpoint(), from, formation, filter, handler));
     }
 
-    /** Runs a request on the client's I/O thread, and does not wait. Cancelling the future ends the request. */
+    /** Runs a request on the client's loop, and does not wait. Cancelling the future ends the request. */
     public CompletableFuture<Void> call(final AdminCall call)
     {
         connector.refuseIfEnded();

@@ -12,21 +12,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
-
-import org.agrona.concurrent.IdleStrategy;
 
 import io.synod.Dependent;
 import io.synod.LogOptions;
 import io.synod.SynodException;
 import io.synod.client.AdminRequests;
-import io.synod.client.ClientTimes;
-import io.synod.client.aeron.AdminCall;
-import io.synod.client.aeron.ClientConnection;
-import io.synod.client.aeron.LogRoute;
-import io.synod.client.aeron.RemoteClient;
-import io.synod.client.aeron.SharedChannels;
+import io.synod.client.futures.Callbacks;
 import io.synod.client.futures.LogFutures;
+import io.synod.client.loop.AdminCall;
+import io.synod.client.loop.ClientLoop;
+import io.synod.client.loop.LogRoute;
 import io.synod.failure.Reason;
 import io.synod.handle.Closing;
 import io.synod.handle.Handle;
@@ -36,7 +31,7 @@ import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.RequestOutbox;
 import io.synod.transport.keys.Party;
 
-/** The channels, threads and open handles of one client or node, which all of its logs share. Thread-safe. */
+/** The loop, futures and open handles of one client or node, which all of its logs share. Thread-safe. */
 public final class LogConnector
 {
     /** How long an idle connection stays open. Closing and reopening its session would cost two log entries. */
@@ -55,16 +50,13 @@ public final class LogConnector
      *
      * @param name the name of the client or node in error messages.
      * @param nearest the member in this process, or {@link io.synod.client.Members#NOBODY}.
-     * @param fault   the fault that has stopped the node; null while it runs, and for a client.
      */
-    public record Owner(
-        String name, Party party, boolean hasCredentials, ClientTimes times, int nearest, int maxCommandLength,
-        Supplier<Throwable> fault)
+    public record Owner(String name, Party party, boolean hasCredentials, int nearest, int maxCommandLength)
     {
     }
 
     final Owner owner;
-    final SharedChannels channels;
+    final ClientLoop loop;
     /** Serves the future-based API of the main log. */
     final LogFutures futures;
     private final LogAccess main = new LogAccess(this);
@@ -73,16 +65,21 @@ public final class LogConnector
     private final OpenHandles handles = new OpenHandles();
     private final ReentrantLock closing = new ReentrantLock();
     private volatile boolean isClosed;
+    private volatile boolean areHandlesClosed;
     private volatile boolean areCommandsAbandoned;
 
-    /** {@code idleStrategies} is for the thread that polls the futures' connections. */
-    public LogConnector(final Owner owner, final SharedChannels channels, final Supplier<IdleStrategy> idleStrategies)
+    public LogConnector(final Owner owner, final ClientLoop loop, final Callbacks callbacks)
     {
         this.owner = owner;
-        this.channels = channels;
-        futures = new LogFutures(main::newClient, idleStrategies, this::refuseIfEnded);
-        // Search by requesting statuses. Each one lists the nodes, and the channels then connect to the new nodes.
-        channels.searchNodesWith(() -> askNodes(isSearching, statuses -> {}));
+        this.loop = loop;
+        futures = new LogFutures(loop, callbacks, main::connect, this::refuseIfEnded);
+        // Search by requesting statuses. Each one lists the nodes, and the loop then connects to the new nodes.
+        loop.searchNodesWith(() -> askNodes(isSearching, statuses -> {}));
+    }
+
+    public ClientLoop loop()
+    {
+        return loop;
     }
 
     public LogAccess main()
@@ -96,29 +93,27 @@ public final class LogConnector
      */
     public NamedLogAccess open(final LogRoute route, final LogOptions options, final long lingerNs)
     {
-        route.belongTo(channels);
+        route.belongTo(loop);
         return new NamedLogAccess(this, route, options.machine().orElse(null), lingerNs);
-    }
-
-    RemoteClient newClient(final ClientConnection connection)
-    {
-        return register(RemoteClient.over(
-            connection, owner.times(), owner.nearest(), owner.maxCommandLength(), this::remove, owner.fault()));
     }
 
     /** Waits until {@code leaderBallot} is not {@link Ballot#NONE}. Returns false if the timeout expires first. */
     public boolean awaitLeader(final LongSupplier leaderBallot, final Duration timeout) throws InterruptedException
     {
         final long timeoutNs = TimeUnit.NANOSECONDS.convert(timeout);
-        final long startNs = System.nanoTime();
+        final long startNs = loop.nanoTime();
         refuseIfEnded();
         while (leaderBallot.getAsLong() == Ballot.NONE)
         {
-            if (System.nanoTime() - startNs >= timeoutNs)
+            if (loop.nanoTime() - startNs >= timeoutNs)
             {
                 return false;
             }
-            TimeUnit.MILLISECONDS.sleep(1);
+            if (Thread.interrupted())
+            {
+                throw new InterruptedException();
+            }
+            loop.host().park(TimeUnit.MILLISECONDS.toNanos(1));
             refuseIfEnded();
         }
         return true;
@@ -127,7 +122,7 @@ public final class LogConnector
     public void refuseIfEnded()
     {
         refuseIfClosed();
-        final Throwable fault = owner.fault().get();
+        final Throwable fault = loop.fault();
         if (fault != null)
         {
             throw new SynodException(
@@ -148,7 +143,7 @@ public final class LogConnector
             return;
         }
         final Map<Integer, MemberStatus> statuses = new ConcurrentSkipListMap<>();
-        final long startNs = System.nanoTime();
+        final long startNs = loop.nanoTime();
         try
         {
             final CompletableFuture<Void> unused = futures.client().call(new AdminCall(
@@ -158,7 +153,7 @@ public final class LogConnector
                         statuses.put(memberId, status);
                         return true;
                     }),
-                client -> !client.core().admin().isWaiting() || System.nanoTime() - startNs >= SEARCH_NS))
+                client -> !client.core().admin().isWaiting() || loop.nanoTime() - startNs >= SEARCH_NS))
                 .whenComplete((nothing, failure) ->
                 {
                     isAsking.set(false);
@@ -183,10 +178,49 @@ public final class LogConnector
         return handle;
     }
 
+    /** As {@link #register}, for a handle with a connection. Closes it and throws if the channels cannot be opened. */
+    <T extends Handle> T registerConnected(final T handle)
+    {
+        register(handle);
+        try
+        {
+            loop.awaitOpen();
+            return handle;
+        }
+        catch (final Throwable ex)
+        {
+            handle.close();
+            throw ex;
+        }
+    }
+
     /** Called when a handle has released its resources. */
     public void remove(final Handle handle)
     {
         handles.remove(handle);
+        closeLoopIfUnused();
+    }
+
+    /** A handler that closes the log keeps its own handle, and so the loop, until it returns. */
+    private void closeLoopIfUnused()
+    {
+        if (areHandlesClosed && handles.isEmpty())
+        {
+            loop.close();
+        }
+    }
+
+    private void closeHandles()
+    {
+        try
+        {
+            handles.closeAll();
+        }
+        finally
+        {
+            areHandlesClosed = true;
+            closeLoopIfUnused();
+        }
     }
 
     /** Makes {@link #close} close the dependent first. Returns an action that cancels the registration. */
@@ -263,7 +297,7 @@ public final class LogConnector
             {
                 final Runnable report = areCommandsAbandoned ? () -> {} : flush();
                 isClosed = true;
-                Closing.closeAll(futures, report::run, handles::closeAll, channels::stopLingering, rest);
+                Closing.closeAll(futures, report::run, this::closeHandles, rest);
             }
         }
         finally

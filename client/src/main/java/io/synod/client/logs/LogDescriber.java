@@ -22,11 +22,11 @@ import io.synod.LogDescription;
 import io.synod.ReplicaInfo;
 import io.synod.SynodException;
 import io.synod.client.AdminRequests;
-import io.synod.client.aeron.AdminCall;
-import io.synod.client.aeron.LogRoute;
 import io.synod.client.catalog.CatalogClient;
 import io.synod.client.catalog.CatalogEntry;
 import io.synod.client.catalog.CatalogLink;
+import io.synod.client.loop.AdminCall;
+import io.synod.client.loop.LogRoute;
 import io.synod.failure.Reason;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.client.MemberStatus;
@@ -61,12 +61,13 @@ final class LogDescriber
     private final Map<Integer, MemberStatus> nodes = new ConcurrentHashMap<>();
     /** The logs whose members have all reported that they are sealed. */
     private final Set<Integer> sealed = ConcurrentHashMap.newKeySet();
-    private volatile long respondedNs = System.nanoTime();
+    private volatile long respondedNs;
 
     LogDescriber(final LogConnector connector, final CatalogLink link)
     {
         this.connector = connector;
         this.link = link;
+        respondedNs = connector.loop.nanoTime();
     }
 
     CompletableFuture<LogDescription> describe(final String name)
@@ -150,18 +151,18 @@ final class LogDescriber
         final AtomicLong startNs = new AtomicLong();
         return new AdminCall(requests ->
         {
-            startNs.set(System.nanoTime());
+            startNs.set(connector.loop.nanoTime());
             requests.ask(AdminRequests.ALL, REPEAT_NS, RequestOutbox::sendAskStatus, MemberStatus.class, (id, status) ->
             {
                 if (statuses.put(id, status) == null)
                 {
-                    respondedNs = System.nanoTime();
+                    respondedNs = connector.loop.nanoTime();
                 }
                 return false;
             });
         }, client ->
         {
-            final long nowNs = System.nanoTime();
+            final long nowNs = connector.loop.nanoTime();
             return isComplete.test(nowNs - startNs.get()) ||
                 Math.min(nowNs - startNs.get(), nowNs - respondedNs) >= SILENCE_NS;
         });

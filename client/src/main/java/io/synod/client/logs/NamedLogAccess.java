@@ -2,17 +2,25 @@
 package io.synod.client.logs;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 
 import io.synod.Appender;
 import io.synod.CommandHandler;
 import io.synod.OrderedLog;
+import io.synod.SynodException;
 import io.synod.client.AdminRequests;
-import io.synod.client.ClientCore;
-import io.synod.client.aeron.ClientConnection;
-import io.synod.client.aeron.LogRoute;
-import io.synod.client.aeron.RemoteClient;
 import io.synod.client.catalog.CatalogLink;
 import io.synod.client.futures.LogFutures;
+import io.synod.client.loop.AdminCall;
+import io.synod.client.loop.LogEndpoint;
+import io.synod.client.loop.LogRoute;
+import io.synod.client.loop.LoopTask;
+import io.synod.client.loop.RemoteAppender;
+import io.synod.client.loop.RemoteClient;
+import io.synod.protocol.Ballot;
+import io.synod.support.Causes;
 import io.synod.transport.keys.Party;
 import io.synod.transport.keys.Party.Right;
 
@@ -37,9 +45,10 @@ public final class NamedLogAccess extends LogAccess
         super(connector);
         this.machine = machine;
         this.route = route;
-        futures = connector.futures.newChild(this::newChildClient, lingerNs);
+        futures = connector.futures.newChild(this::connect, lingerNs);
     }
 
+    @Override
     public LogRoute route()
     {
         return route;
@@ -86,26 +95,31 @@ public final class NamedLogAccess extends LogAccess
     }
 
     @Override
-    ClientConnection connect()
+    public RemoteClient connect(final LoopTask task)
     {
-        refuseIfGone();
-        return connector.channels.newConnection(route);
+        followNodes();
+        return super.connect(task);
     }
 
-    /** Also opens the connection to the main log, because only that connection learns when the nodes change. */
     @Override
-    ClientConnection connectHandle()
+    LogEndpoint endpoint()
+    {
+        followNodes();
+        return super.endpoint();
+    }
+
+    /** Opens the connection to the main log, because only that connection learns when the nodes change. */
+    private void followNodes()
     {
         connector.futures.client();
-        return connect();
     }
 
-    /** Opens a connection for backups, which the caller must close. */
-    public ClientConnection connectForBackup()
+    /** Returns what a backup connects to. */
+    public LogEndpoint connectForBackup()
     {
         party().require(Right.ADMINISTER);
         party().require(Right.READ);
-        return connectHandle();
+        return endpoint();
     }
 
     @Override
@@ -124,7 +138,7 @@ public final class NamedLogAccess extends LogAccess
     public Appender newAppender()
     {
         require(Right.APPEND);
-        return newClient().asAppender();
+        return open(RemoteAppender.Kind.APPENDER);
     }
 
     @Override
@@ -136,13 +150,21 @@ public final class NamedLogAccess extends LogAccess
     /** Waits until the log has a leader. This opens no session, so it writes nothing to the log and needs no right. */
     public boolean awaitLeader(final Duration timeout) throws InterruptedException
     {
-        try (RemoteClient client = newClient())
+        try (LogFutures calls = newCalls(client -> client))
         {
-            return connector.awaitLeader(() ->
+            final CompletableFuture<Void> found = calls.client().call(
+                new AdminCall(requests -> {}, client -> client.core().members().leaderBallot() != Ballot.NONE));
+            if (!connector.loop.await(found, TimeUnit.NANOSECONDS.convert(timeout)))
             {
-                client.poll(ClientCore.NO_COMMANDS);
-                return client.core().members().leaderBallot();
-            }, timeout);
+                return false;
+            }
+            refuseIfGone();
+            found.join();
+            return true;
+        }
+        catch (final CompletionException ex)
+        {
+            throw new SynodException(Causes.reasonOf(ex), ex.getCause().getMessage(), ex.getCause());
         }
     }
 }

@@ -5,9 +5,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-import io.synod.client.aeron.LogRoute;
 import io.synod.client.catalog.CatalogClient;
 import io.synod.client.catalog.CatalogEntry;
+import io.synod.client.loop.LogRoute;
 
 /** Keeps the route to a named log current: looks the log up again whenever it seems to have no leader. */
 final class RouteTracker

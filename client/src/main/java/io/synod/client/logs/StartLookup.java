@@ -2,10 +2,11 @@
 package io.synod.client.logs;
 
 import java.time.Duration;
-import java.util.function.BooleanSupplier;
-
-import org.agrona.concurrent.AgentTerminationException;
-import org.agrona.concurrent.IdleStrategy;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import io.synod.Appender;
 import io.synod.Start;
@@ -14,114 +15,135 @@ import io.synod.client.AdminRequests;
 import io.synod.client.ClientCore;
 import io.synod.client.PositionSaver;
 import io.synod.client.StartFinder;
-import io.synod.client.aeron.PollingThreads;
-import io.synod.client.aeron.RemoteClient;
-import io.synod.client.aeron.WaitCause;
+import io.synod.client.futures.FutureClient;
+import io.synod.client.futures.LogFutures;
+import io.synod.client.loop.AdminCall;
+import io.synod.client.loop.ClientLoop;
+import io.synod.client.loop.RemoteClient;
+import io.synod.client.loop.WaitCause;
 import io.synod.failure.Reason;
+import io.synod.protocol.ConfigException;
+import io.synod.support.Causes;
 import io.synod.transport.client.StartFound;
 
 /** Looks up where a subscription starts, blocking. All its requests share one connection and one deadline. */
 final class StartLookup implements AutoCloseable
 {
-    private final IdleStrategy idle = PollingThreads.newBlockingIdleStrategy();
-    private final long beganNs = System.nanoTime();
-    private final RemoteClient client;
+    private final ClientLoop loop;
+    private final LogFutures calls;
     private final Start start;
     private final Duration timeout;
-    private final StartFinder finder;
+    private final long beganNs;
 
-    /** Takes ownership of the client. */
-    StartLookup(final RemoteClient client, final Start start, final Duration timeout)
+    /** One request, which runs on the loop. */
+    @FunctionalInterface
+    private interface Step<T>
     {
-        this.client = client.asLookup();
+        /** Sends the request. The returned supplier has null until the result is known. */
+        Supplier<T> begin(ClientCore core);
+    }
+
+    StartLookup(final LogAccess access, final Start start, final Duration timeout)
+    {
+        loop = access.connector.loop;
+        calls = access.newCalls(RemoteClient::asLookup);
         this.start = start;
         this.timeout = timeout;
-        finder = new StartFinder(client.core());
+        beganNs = loop.nanoTime();
     }
 
     StartFound findEnd(final String name)
     {
-        finder.findEnd(AdminRequests.LEADER, name);
-        return awaitResult();
+        return find(finder -> finder.findEnd(AdminRequests.LEADER, name));
     }
 
     long findTime(final int memberId, final long timeNs)
     {
-        finder.findTime(memberId, timeNs);
-        return awaitResult().sequence();
+        return find(finder -> finder.findTime(memberId, timeNs)).sequence();
+    }
+
+    private StartFound find(final Consumer<StartFinder> request)
+    {
+        return run(core ->
+        {
+            final StartFinder finder = new StartFinder(core);
+            request.accept(finder);
+            return () -> finder.isDone() ? finder.result() : null;
+        });
     }
 
     /** Saves a position. A refusal is ignored here, because the subscription asks again and reports it. */
     void save(final String name, final long sequence)
     {
-        final PositionSaver saver = new PositionSaver(client.core());
-        saver.save(name, sequence);
-        await(() -> !saver.isWaiting());
+        save(saver -> saver.save(name, sequence));
     }
 
-    /** As {@link #save}, for {@link PositionSaver#saveStart}. */
+    /** As {@link #save(String, long)}, for {@link PositionSaver#saveStart}. */
     void saveStart(final String name, final long sequence, final long timeNs)
     {
-        final PositionSaver saver = new PositionSaver(client.core());
-        saver.saveStart(name, sequence, timeNs);
-        await(() -> !saver.isWaiting());
+        save(saver -> saver.saveStart(name, sequence, timeNs));
     }
 
-    private StartFound awaitResult()
+    private void save(final Consumer<PositionSaver> request)
     {
-        await(finder::isDone);
-        return finder.result();
-    }
-
-    private void await(final BooleanSupplier isDone)
-    {
-        while (true)
+        run(core ->
         {
-            refuseIfInterrupted();
-            idle.idle(poll());
-            if (isDone.getAsBoolean())
-            {
-                return;
-            }
-            if (client.obstacle() == Appender.CLOSED)
-            {
-                throw failure(Reason.CLOSED, "the log was closed");
-            }
-            if (client.obstacle() == Appender.UNSUPPORTED)
-            {
-                throw failure(Reason.UNSUPPORTED, WaitCause.OUTDATED_MEMBERS.text());
-            }
-            if (System.nanoTime() - beganNs >= timeout.toNanos())
-            {
-                throw timedOut();
-            }
-        }
+            final PositionSaver saver = new PositionSaver(core);
+            request.accept(saver);
+            return () -> saver.isWaiting() ? null : saver;
+        });
     }
 
-    private int poll()
+    private <T> T run(final Step<T> step)
+    {
+        final AtomicReference<Supplier<T>> request = new AtomicReference<>();
+        final AtomicReference<T> result = new AtomicReference<>();
+        await(new AdminCall(requests -> {}, client ->
+        {
+            result.set(request.updateAndGet(begun -> begun == null ? step.begin(client.core()) : begun).get());
+            return result.get() != null || client.core().obstacle() == Appender.UNSUPPORTED;
+        }));
+        if (result.get() == null)
+        {
+            throw failure(Reason.UNSUPPORTED, WaitCause.OUTDATED_MEMBERS.text());
+        }
+        return result.get();
+    }
+
+    private void await(final AdminCall call)
     {
         try
         {
-            return client.poll(ClientCore.NO_COMMANDS);
+            if (Thread.interrupted())
+            {
+                throw new InterruptedException();
+            }
+            final FutureClient client = calls.client();
+            final CompletableFuture<Void> over = client.call(call);
+            if (!loop.await(over, timeout.toNanos() - (loop.nanoTime() - beganNs)))
+            {
+                throw timedOut(client.waitCause());
+            }
+            over.get();
         }
-        catch (final AgentTerminationException ex)
+        catch (final InterruptedException ex)
         {
-            refuseIfInterrupted();
-            throw new SynodException(Reason.FAULTED, "cannot subscribe from " + start + ": " + ex.getMessage(), ex);
-        }
-    }
-
-    private void refuseIfInterrupted()
-    {
-        if (Thread.currentThread().isInterrupted())
-        {
+            Thread.currentThread().interrupt();
             throw failure(Reason.INTERRUPTED, "the thread was interrupted");
         }
+        catch (final ExecutionException ex)
+        {
+            if (ex.getCause().getCause() instanceof ConfigException invalid)
+            {
+                throw invalid;
+            }
+            throw new SynodException(Causes.reasonOf(ex),
+                "cannot subscribe from " + start + ": " + ex.getCause().getMessage(), ex.getCause());
+        }
     }
 
-    private SynodException timedOut()
+    private SynodException timedOut(final WaitCause cause)
     {
-        final WaitCause cause = client.waitCause();
         // If no cause is known, report NO_LEADER. A leader that was just cut off from the other members still looks
         // healthy to its clients.
         final Reason reason = cause.reason() == Reason.TIMED_OUT ? Reason.NO_LEADER : cause.reason();
@@ -136,6 +158,6 @@ final class StartLookup implements AutoCloseable
     @Override
     public void close()
     {
-        client.close();
+        calls.close();
     }
 }

@@ -5,26 +5,24 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
 import io.synod.CommandHandler;
 import io.synod.OrderedLog;
 import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.client.AdminRequests;
-import io.synod.client.aeron.NamedSubscription;
-import io.synod.client.aeron.RemoteClient;
+import io.synod.client.loop.NamedSubscription;
 import io.synod.transport.client.StartFound;
 
 /**
  * Opens subscriptions whose start has to be looked up, on behalf of a node or client. The lookup is complete before
  * {@code subscribe} returns. Otherwise {@link Start#now} could miss a command that is appended right after the call.
  *
- * @param clients  opens a connection that is closed with the log.
+ * @param access   opens the connection for a lookup.
  * @param memberId the member whose log unnamed subscriptions read, or {@link AdminRequests#ALL}.
  * @param timeout  the limit for one call.
  */
-public record Starts(OrderedLog log, Supplier<RemoteClient> clients, int memberId, Duration timeout)
+public record Starts(OrderedLog log, LogAccess access, int memberId, Duration timeout)
 {
     static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -39,7 +37,7 @@ public record Starts(OrderedLog log, Supplier<RemoteClient> clients, int memberI
     {
         Objects.requireNonNull(handler, "handler");
         final long sequence;
-        try (StartLookup lookup = new StartLookup(clients.get(), start, timeout))
+        try (StartLookup lookup = new StartLookup(access, start, timeout))
         {
             sequence = start.kind() == Start.Kind.NOW ?
                 lookup.findEnd("").sequence() : lookup.findTime(memberId, timeNs(start));
@@ -86,7 +84,7 @@ public record Starts(OrderedLog log, Supplier<RemoteClient> clients, int memberI
      */
     private long firstPosition(final String name, final Start start)
     {
-        try (StartLookup lookup = new StartLookup(clients.get(), start, timeout))
+        try (StartLookup lookup = new StartLookup(access, start, timeout))
         {
             final StartFound end = lookup.findEnd(name);
             if (end.savedSequence() != 0)

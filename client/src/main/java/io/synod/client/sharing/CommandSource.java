@@ -36,12 +36,6 @@ public abstract class CommandSource extends WaitingSubscription
     /** Ends the current poll after the current command. Only the handler may call this. */
     public abstract void pause();
 
-    /** Makes the current or the next {@link #await} return, unless {@link #onArrival} returns true. */
-    public abstract void wake();
-
-    /**
-     * Makes the thread that receives commands run an action, which must neither block nor throw. Returns false if
-     * commands are received only by a thread that polls this source, or waits for it.
-     */
-    public abstract boolean onArrival(Runnable action);
+    /** Sets an action that runs whenever a poll may have something new to report. It must neither block nor throw. */
+    public abstract void onArrival(Runnable action);
 }

@@ -20,15 +20,12 @@ final class Reader
         position = new AtomicLong(fromSequence);
     }
 
-    /** Returns false if no other thread waits for this reader. */
-    boolean wake()
+    void wake()
     {
         final Thread waiting = waiter;
-        if (waiting == null || waiting == Thread.currentThread())
+        if (waiting != null && waiting != Thread.currentThread())
         {
-            return false;
+            LockSupport.unpark(waiting);
         }
-        LockSupport.unpark(waiting);
-        return true;
     }
 }

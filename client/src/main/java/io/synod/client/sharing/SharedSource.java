@@ -4,13 +4,11 @@ package io.synod.client.sharing;
 import java.lang.invoke.VarHandle;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Predicate;
 
 import org.agrona.DirectBuffer;
 import org.agrona.collections.ArrayUtil;
 
 import io.synod.CommandHandler;
-import io.synod.handle.VirtualThreads;
 import io.synod.protocol.Verify;
 
 /**
@@ -24,14 +22,11 @@ final class SharedSource implements CommandHandler
     static final long IDLE_NS = 2_000_000_000L;
     /** A reader does not fill the ring if another has done so since its last poll, and within this time. */
     private static final long TURN_NS = 200_000L;
-    private static final long MAX_WAIT_NS = 64_000_000L;
     private static final long TAKEN_WAIT_NS = 1_000_000L;
     private static final int BACKLOG_BYTES = RingBudget.MIN_CAPACITY / 4;
 
     final CommandSource source;
     private final AtomicBoolean isTaken = new AtomicBoolean();
-    /** Whether a platform thread is about to wait in the source on behalf of virtual threads. */
-    private final AtomicBoolean isWaitDelegated = new AtomicBoolean();
     /** Null once the source is shared, because it may then outlive its first reader. */
     private CommandHandler direct;
     /** Null until the source is shared. */
@@ -40,7 +35,6 @@ final class SharedSource implements CommandHandler
     /** What the last poll of the source threw; null if it succeeded. */
     private volatile RuntimeException failure;
     private volatile long filledNs;
-    private boolean notifiesArrivals;
     private int filledBytes;
     /** The ring's end at the last {@link #fill}, and since when it has been there. */
     private long idleEnd;
@@ -64,7 +58,7 @@ final class SharedSource implements CommandHandler
     {
         Verify.that(ring == null, "a source is shared once");
         final CommandRing allocated = budget.allocate(source.nextSequence());
-        notifiesArrivals = source.onArrival(this::wakeAll);
+        source.onArrival(this::wakeAll);
         direct = null;
         ring = allocated;
     }
@@ -140,13 +134,6 @@ final class SharedSource implements CommandHandler
         }
         filledNs = nowNs;
         reader.seenFilledNs = nowNs;
-        // A poll can block, and a virtual thread would then keep the source from all readers until it has a carrier.
-        return VirtualThreads.isVirtual(Thread.currentThread()) ?
-            VirtualThreads.poll(() -> tryFill(nowNs)) : tryFill(nowNs);
-    }
-
-    private boolean tryFill(final long nowNs)
-    {
         if (!isTaken.compareAndSet(false, true))
         {
             return false;
@@ -199,10 +186,6 @@ final class SharedSource implements CommandHandler
             {
                 wakeAll();
             }
-            else
-            {
-                handOver();
-            }
         }
     }
 
@@ -220,11 +203,8 @@ final class SharedSource implements CommandHandler
     /** Prepares a thread for parking, and returns how long it may park. */
     long beginWait(final Reader reader, final long nowNs)
     {
-        if (notifiesArrivals)
-        {
-            reader.waiter = Thread.currentThread();
-        }
-        // Ask the source first: commands leave its inbox before they reach the ring.
+        reader.waiter = Thread.currentThread();
+        // Ask the source first: commands leave it before they reach the ring.
         final long waitNs = source.beginWait(nowNs);
         // Do not spin while another thread takes the commands: it may need this core.
         return hasNews(reader) ? 0 : isTaken.get() ? Math.max(waitNs, TAKEN_WAIT_NS) : waitNs;
@@ -233,81 +213,9 @@ final class SharedSource implements CommandHandler
     /** Waits until a poll may have something to report. May return early. */
     void await(final Reader reader, final long maxNs)
     {
-        if (notifiesArrivals)
-        {
-            LockSupport.parkNanos(this, Math.min(maxNs, beginWait(reader, System.nanoTime())));
-            reader.waiter = null;
-            source.endWait();
-            return;
-        }
-
-        reader.waiter = Thread.currentThread();
-        try
-        {
-            awaitTurn(reader, System.nanoTime() + Math.min(maxNs, MAX_WAIT_NS));
-        }
-        finally
-        {
-            reader.waiter = null;
-            if (!isTaken.get() && ring.end() <= reader.position.getOpaque())
-            {
-                // This thread may have been woken to take over.
-                handOver();
-            }
-        }
-    }
-
-    /** One of the waiting threads waits in the source, and the others wait for that thread. */
-    private void awaitTurn(final Reader reader, final long deadlineNs)
-    {
-        long leftNs = deadlineNs - System.nanoTime();
-        while (leftNs > 0 && !hasNews(reader) && !Thread.currentThread().isInterrupted())
-        {
-            if (VirtualThreads.isVirtual(Thread.currentThread()))
-            {
-                delegateWait(reader, leftNs);
-            }
-            else if (tryWaitInSource(reader, leftNs))
-            {
-                return;
-            }
-            LockSupport.parkNanos(this, leftNs);
-            leftNs = deadlineNs - System.nanoTime();
-        }
-    }
-
-    private boolean tryWaitInSource(final Reader reader, final long maxNs)
-    {
-        if (!isTaken.compareAndSet(false, true))
-        {
-            return false;
-        }
-        try
-        {
-            source.await(hasNews(reader) ? 0 : maxNs);
-        }
-        catch (final RuntimeException ex)
-        {
-            // If the failure lasts, the poll below reports it to every reader.
-        }
-        finally
-        {
-            fillAndRelease();
-        }
-
-        return true;
-    }
-
-    private void delegateWait(final Reader reader, final long maxNs)
-    {
-        if (!isTaken.get() && isWaitDelegated.compareAndSet(false, true))
-        {
-            VirtualThreads.startWait(() ->
-            {
-                isWaitDelegated.set(false);
-                tryWaitInSource(reader, maxNs);
-            });
-        }
+        LockSupport.parkNanos(this, Math.min(maxNs, beginWait(reader, System.nanoTime())));
+        reader.waiter = null;
+        source.endWait();
     }
 
     /** Also clears the ring, because the application may keep its closed subscriptions. */
@@ -324,33 +232,7 @@ final class SharedSource implements CommandHandler
     void onClosed(final Reader reader)
     {
         reader.isClosed = true;
-        if (reader.wake() && !notifiesArrivals)
-        {
-            source.wake();
-        }
-    }
-
-    /** Wakes one waiting thread, which then waits in the source. It prefers a platform thread, which runs at once. */
-    private void handOver()
-    {
-        if (!notifiesArrivals && !wakeOne(thread -> !VirtualThreads.isVirtual(thread)))
-        {
-            wakeOne(thread -> true);
-        }
-    }
-
-    private boolean wakeOne(final Predicate<Thread> isSuitable)
-    {
-        for (final Reader reader : readers)
-        {
-            final Thread waiter = reader.waiter;
-            if (waiter != null && isSuitable.test(waiter) && reader.wake())
-            {
-                return true;
-            }
-        }
-
-        return false;
+        reader.wake();
     }
 
     private void wakeAll()

@@ -10,7 +10,6 @@ import org.agrona.concurrent.SystemNanoClock;
 
 import io.synod.CommandHandler;
 import io.synod.handle.Handle;
-import io.synod.handle.VirtualThreads;
 import io.synod.handle.WaitingSubscription;
 
 /** The sources of one log in one client or node. It decides which source each subscription reads. Thread-safe. */
@@ -51,11 +50,6 @@ public final class SharedSources
      * for a new subscription.
      */
     SharedSource enter(final Reader reader, final long formation, final CommandHandler handler)
-    {
-        return VirtualThreads.callOnPlatform(() -> findOrOpen(reader, formation, handler));
-    }
-
-    private SharedSource findOrOpen(final Reader reader, final long formation, final CommandHandler handler)
     {
         final long sequence = reader.position.getOpaque();
         lock.lock();
@@ -169,11 +163,6 @@ public final class SharedSources
 
     /** Closes the source if this was its last reader. */
     void leave(final SharedSource shared, final Reader reader)
-    {
-        VirtualThreads.runOnPlatform(() -> remove(shared, reader));
-    }
-
-    private void remove(final SharedSource shared, final Reader reader)
     {
         lock.lock();
         try

@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client.futures;
 
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import org.agrona.concurrent.Agent;
 import org.openjdk.jcstress.annotations.Actor;
 import org.openjdk.jcstress.annotations.Arbiter;
 import org.openjdk.jcstress.annotations.Expect;
@@ -16,15 +13,19 @@ import org.openjdk.jcstress.annotations.JCStressTest;
 import org.openjdk.jcstress.annotations.Outcome;
 import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.II_Result;
-import org.openjdk.jcstress.infra.results.ZZ_Result;
 import org.openjdk.jcstress.infra.results.Z_Result;
 
-import io.synod.client.aeron.AdminCall;
-import io.synod.client.aeron.WaitCause;
+import io.synod.client.loop.AdminCall;
+import io.synod.client.loop.ClientLoop;
+import io.synod.client.loop.FakeTransport;
+import io.synod.client.loop.WaitCause;
 
-/** Requests and results between callers, the thread that polls, and a thread that closes the client. */
+/** Requests and results between callers, the loop, and a thread that closes the client. */
 final class FutureHandOvers
 {
+    /** Takes no step. */
+    private static final ClientLoop LOOP = new FakeTransport().newLoop();
+
     private FutureHandOvers()
     {
     }
@@ -35,7 +36,7 @@ final class FutureHandOvers
         private final AtomicInteger count = new AtomicInteger();
 
         @Override
-        public void add(final AppendFuture<?> future)
+        public void add(final Due future)
         {
             count.incrementAndGet();
         }
@@ -59,40 +60,9 @@ final class FutureHandOvers
         }
     }
 
-    /** An event loop without a thread or a timer. It keeps the last task, which an actor runs. */
-    private static final class ManualLoop extends ScheduledThreadPoolExecutor
-    {
-        private volatile Runnable task;
-
-        private ManualLoop()
-        {
-            super(0);
-        }
-
-        @Override
-        public void execute(final Runnable next)
-        {
-            task = next;
-        }
-
-        @Override
-        public ScheduledFuture<?> scheduleWithFixedDelay(
-            final Runnable timer, final long delay, final long interval, final TimeUnit unit)
-        {
-            return null;
-        }
-
-        private Runnable take()
-        {
-            final Runnable taken = task;
-            task = null;
-            return taken;
-        }
-    }
-
     private static RequestQueue queue(final Callbacks callbacks)
     {
-        final ClientContext context = new ClientContext(callbacks);
+        final ClientContext context = new ClientContext(LOOP, callbacks);
         return new RequestQueue(context, new CommandLedger(context), () -> WaitCause.CONNECTING, () -> {});
     }
 
@@ -132,7 +102,7 @@ final class FutureHandOvers
         }
     }
 
-    /** The first request of a named log, while the thread of the main log stops. */
+    /** The first request of a named log, while the node stops. */
     @JCStressTest
     @Outcome(id = "true", expect = Expect.ACCEPTABLE, desc = "the request fails")
     @Outcome(expect = Expect.FORBIDDEN, desc = "the caller waits forever")
@@ -140,10 +110,10 @@ final class FutureHandOvers
     public static class AppendAgainstEndOfParent
     {
         private final Throwable fault = new IllegalStateException("the node has stopped");
-        private final ChildClients children = new ChildClients(() -> {});
-        private final ClientContext context = new ClientContext(new CountedCallbacks());
+        private final ClientContext context =
+            new ClientContext(new FakeTransport().newLoop(), new CountedCallbacks());
         private final FutureClient child =
-            new FutureClient(() -> null, client -> children.add(client, 0), context, new CommandLedger(context));
+            new FutureClient(task -> null, 0, context, new CommandLedger(context));
         private CompletableFuture<Long> future;
 
         @Actor
@@ -155,7 +125,7 @@ final class FutureHandOvers
         @Actor
         public void parent()
         {
-            children.end(fault);
+            context.end(fault);
         }
 
         @Arbiter
@@ -253,64 +223,48 @@ final class FutureHandOvers
         }
     }
 
-    /**
-     * A caller adds work while an event loop starts a step that was already due. The result is whether that step saw
-     * the work, and whether another step is due.
-     */
+    /** The result is how often the continuation has run, and what a callback has got. */
     @JCStressTest
-    @Outcome(id = "false, false", expect = Expect.FORBIDDEN, desc = "the work waits for the loop's timer")
-    @Outcome(expect = Expect.ACCEPTABLE, desc = "a step finds the work")
+    @Outcome(id = "1, 7", expect = Expect.ACCEPTABLE, desc = "one thread runs it, and the callbacks follow")
+    @Outcome(expect = Expect.FORBIDDEN, desc = "both run it, or the callbacks never run")
     @State
-    public static class WakeAgainstStep
+    public static class WaiterAgainstCallbackThread
     {
-        private final ManualLoop loop = new ManualLoop();
-        private final AtomicBoolean hasWork = new AtomicBoolean();
-        private final Polled polled;
-        private final Runnable step;
-        private boolean hasSeenWork;
+        private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+        private final Callbacks callbacks = Callbacks.on(tasks::add);
+        private final AtomicInteger runs = new AtomicInteger();
+        private final Request<Integer> request = Request.command(new byte[1], io.synod.client.futures.Outcome.continued(
+            (answer, failure) -> CompletableFuture.completedFuture(6 + runs.incrementAndGet())));
+        private final Continuation<Integer> continuation;
+        private final CompletableFuture<Integer> callback;
 
-        public WakeAgainstStep()
+        public WaiterAgainstCallbackThread()
         {
-            polled = new LoopPolling(loop).start(new Observer(), () -> true, failure -> {});
-            // The first task starts the agent, and schedules a step.
-            loop.take().run();
-            step = loop.take();
+            request.future = new AppendFuture<>(AppendFuture.Owner.NONE, () -> WaitCause.CONNECTING);
+            callback = request.future.thenApply(value -> value);
+            continuation = new Continuation<>(
+                request, new byte[0], null, new QueueCapacity(new ClientContext(LOOP, callbacks)), callbacks);
+            request.future.defer(continuation);
         }
 
         @Actor
-        public void eventLoop()
+        public void waiter()
         {
-            step.run();
+            request.future.runContinuation();
         }
 
         @Actor
-        public void caller()
+        public void callbackThread()
         {
-            hasWork.setRelease(true);
-            polled.wake();
+            continuation.runCallbacks();
         }
 
         @Arbiter
-        public void check(final ZZ_Result result)
+        public void check(final II_Result result)
         {
-            result.r1 = hasSeenWork;
-            result.r2 = loop.take() != null;
-        }
-
-        private final class Observer implements Agent
-        {
-            @Override
-            public int doWork()
-            {
-                hasSeenWork = hasWork.getAcquire();
-                return 0;
-            }
-
-            @Override
-            public String roleName()
-            {
-                return "observer";
-            }
+            tasks.forEach(Runnable::run);
+            result.r1 = runs.get();
+            result.r2 = callback.getNow(0);
         }
     }
 }

@@ -3,19 +3,20 @@ package io.synod.client.futures;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-import org.agrona.concurrent.YieldingIdleStrategy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import io.synod.SynodException;
-import io.synod.client.aeron.RemoteClient;
-import io.synod.client.aeron.WaitCause;
+import io.synod.client.Members;
+import io.synod.client.loop.ClientLoop;
+import io.synod.client.loop.FakeTransport;
+import io.synod.client.loop.RemoteClient;
+import io.synod.client.loop.WaitCause;
 import io.synod.failure.Reason;
 import io.synod.spi.CommandTracker;
 import io.synod.support.Causes;
@@ -29,27 +30,26 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Timeout(value = 1, threadMode = Timeout.ThreadMode.SEPARATE_THREAD, unit = TimeUnit.MINUTES)
 final class LogFuturesTest
 {
-    private final CountDownLatch connecting = new CountDownLatch(1);
-    private final CompletableFuture<Void> driverGivenUp = new CompletableFuture<>();
+    private final FakeTransport transport = new FakeTransport();
+    private final ClientLoop loop = transport.newLoop();
 
-    /** Connects to a media driver that has ended: Aeron notices that only after ten seconds. */
-    private RemoteClient connect()
+    private LogFutures newFutures()
     {
-        connecting.countDown();
-        driverGivenUp.join();
-        throw new IllegalStateException("no response from the media driver");
+        return new LogFutures(loop, Callbacks.onThreads(),
+            task -> new RemoteClient(loop.connect(task, null), Members.NOBODY, 1), () -> {});
     }
 
     @Test
     void aLogThatIsClosedWhileItConnectsHasNoFault() throws InterruptedException
     {
-        final CompletableFuture<RemoteClient> connection = new CompletableFuture<>();
-        try (LogFutures futures = new LogFutures(connection::join, YieldingIdleStrategy::new, () -> {}))
+        try (LogFutures futures = new LogFutures(loop, Callbacks.onThreads(), task ->
+        {
+            throw new SynodException(Reason.CLOSED, "the client is closed");
+        }, () -> {}))
         {
             final CompletableFuture<Long> waiting =
                 futures.client().commands().add(Request.command(new byte[1], Outcome.SEQUENCE));
 
-            connection.completeExceptionally(new SynodException(Reason.CLOSED, "the client is closed"));
 
             assertEquals(Reason.CLOSED, Causes.reasonOf(assertThrows(ExecutionException.class, waiting::get)));
         }
@@ -58,7 +58,7 @@ final class LogFuturesTest
     @Test
     void aGapDoesNotSlowTheSendsOfOtherThreads()
     {
-        try (LogFutures futures = new LogFutures(this::connect, YieldingIdleStrategy::new, () -> {}))
+        try (LogFutures futures = newFutures())
         {
             final CompletableFuture<?> failed = futures.tracker().refuse(new IllegalArgumentException("no encoding"));
 
@@ -73,7 +73,7 @@ final class LogFuturesTest
     @Test
     void eachOfTwoGapsMustBeSeen()
     {
-        try (LogFutures futures = new LogFutures(this::connect, YieldingIdleStrategy::new, () -> {}))
+        try (LogFutures futures = newFutures())
         {
             final CommandTracker tracker = futures.tracker();
             for (int read = 0; read < 3; read++)
@@ -116,16 +116,16 @@ final class LogFuturesTest
     void aFaultOfTheNodeFailsCommandsWhileTheClientIsStillConnecting() throws InterruptedException
     {
         final RuntimeException fault = new IllegalStateException("the state machine threw");
-        try (LogFutures futures = new LogFutures(this::connect, YieldingIdleStrategy::new, () -> {}))
+        try (LogFutures futures = newFutures())
         {
             final CompletableFuture<Long> waiting =
                 futures.client().commands().add(Request.command(new byte[1], Outcome.SEQUENCE));
-            connecting.await();
+            transport.opening = new CompletableFuture<>();
+            loop.doWork();
 
             futures.onFault(fault);
 
             assertSame(fault, assertThrows(ExecutionException.class, waiting::get).getCause().getCause());
-            driverGivenUp.complete(null);
         }
     }
 }

@@ -91,9 +91,9 @@ final class SharingHandOvers
         }
 
         @Override
-        public boolean onArrival(final Runnable action)
+        public void onArrival(final Runnable action)
         {
-            return true;
+            // Commands are there at each poll.
         }
 
         @Override
@@ -116,12 +116,6 @@ final class SharingHandOvers
 
         @Override
         public void await(final long maxNs)
-        {
-            throw new UnsupportedOperationException("the readers park instead");
-        }
-
-        @Override
-        public void wake()
         {
             throw new UnsupportedOperationException("the readers park instead");
         }

@@ -90,7 +90,7 @@ class StoreTest
     {
         final ClientConfig config = SynodClient.builder(members).config();
         // The node has one too, once a test has asked for something there.
-        final long pollersBefore = threadsNamed("synod-futures");
+        final long pollersBefore = threadsNamed("synod-client");
         final long sendersBefore = threadsNamed("synod-sender");
         try (SynodClient client = config.connect(); Store remote = Store.on(client))
         {
@@ -102,7 +102,7 @@ class StoreTest
             of(remote.sharedLease());
 
             assertEquals(1, client.admin().status(Duration.ofSeconds(30)).get(0).status().connections);
-            assertEquals(pollersBefore + 1, threadsNamed("synod-futures"));
+            assertEquals(pollersBefore + 1, threadsNamed("synod-client"));
             assertTrue(threadsNamed("synod-sender") <= sendersBefore, "nobody has to wait for room");
         }
     }

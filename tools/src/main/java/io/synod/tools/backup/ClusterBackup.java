@@ -21,7 +21,6 @@ import io.synod.LogOptions;
 import io.synod.backup.BackupSummary;
 import io.synod.backup.Restore;
 import io.synod.catalog.Catalog;
-import io.synod.client.aeron.ClientConnection;
 import io.synod.download.BackupClient;
 import io.synod.messaging.Messaging;
 import io.synod.node.ClientConfig;
@@ -104,8 +103,7 @@ final class ClusterBackup implements AutoCloseable
      */
     private BackupClient connect(final ClientConfig config)
     {
-        final BackupClient connection = new BackupClient(ClientConnection.open(config.transport(), config.members(),
-            config.clientIdentity(), config.responseHost()), settings.bytesPerSecond);
+        final BackupClient connection = new BackupClient(config.newDedicatedLoop(), settings.bytesPerSecond);
         return settings.hasNamedLogs || mayBeStale ? connection.provisional() : connection;
     }
 

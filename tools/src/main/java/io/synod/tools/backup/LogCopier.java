@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 
 import io.synod.backup.BackupSummary;
 import io.synod.backup.BackupWriter;
-import io.synod.client.aeron.LogRoute;
+import io.synod.client.loop.LogRoute;
 import io.synod.download.BackupClient;
 import io.synod.protocol.MemberSet;
 

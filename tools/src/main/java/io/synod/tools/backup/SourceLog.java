@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 
 import io.synod.LogOptions;
 import io.synod.client.AdminRequests;
-import io.synod.client.aeron.AdminCall;
+import io.synod.client.loop.AdminCall;
 import io.synod.download.BackupClient;
 import io.synod.messaging.AtomicAppender;
 import io.synod.messaging.Messaging;

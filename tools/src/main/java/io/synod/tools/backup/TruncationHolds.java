@@ -14,7 +14,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-import io.synod.client.aeron.LogRoute;
+import io.synod.client.loop.LogRoute;
 import io.synod.download.BackupClient;
 import io.synod.support.Daemon;
 import io.synod.topics.transactional.TransactionKeys;

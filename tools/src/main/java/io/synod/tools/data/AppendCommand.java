@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import io.synod.Appender;
-import io.synod.client.aeron.RemoteClient;
+import io.synod.client.loop.RemoteClient;
 import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
 import io.synod.protocol.ConfigException;

@@ -37,6 +37,7 @@ public final class Arrivals
     /** Written by the polling thread. */
     private final AtomicLongArray commandBytes = new AtomicLongArray(UNKNOWN + 1);
     private final Runnable unwatch;
+    private volatile Runnable action = () -> {};
 
     private final class Sender implements IntConsumer
     {
@@ -49,12 +50,24 @@ public final class Arrivals
         {
             add(datagrams, memberId, 1);
             add(heldBytes, memberId, heldLength);
+            onArrival();
         }
     }
 
     Arrivals(final File driverDirectory, final int streamId)
     {
         unwatch = StreamWatchers.add(driverDirectory, streamId, this::senderOf);
+    }
+
+    /** Sets an action for each new sender, and for each datagram if the media driver is in this process. */
+    public void runOnArrival(final Runnable newAction)
+    {
+        action = newAction;
+    }
+
+    void onArrival()
+    {
+        action.run();
     }
 
     private Sender senderOf(final int sessionId)

@@ -22,9 +22,7 @@ import io.synod.transport.driver.StreamIds;
  * commands. Members that share the client's media driver respond through shared memory. All others respond to one port
  * of the client's host, either directly or, if the client is behind NAT, on a return route (see {@link ResponsePath}).
  * <p>
- * All methods must be called on the driver's thread. The exception is the sinks from {@link #link} and {@link
- * #promptLink}: another thread may use them, but not during {@link #advance}, {@link #close} or {@link
- * TransportDriver#workForClient}.
+ * All methods must be called on the driver's thread.
  */
 @Internal
 public final class ClientChannels implements AutoCloseable
@@ -304,17 +302,18 @@ public final class ClientChannels implements AutoCloseable
     }
 
     /**
-     * Opens a stream for the commands that members send to one subscriber. Each subscriber has a separate stream, so
-     * that a slow one delays no other. This call waits for the driver. The stream must be closed before these channels.
+     * Begins to open a stream for the commands that members send to one subscriber. Each subscriber has a separate
+     * stream, so that a slow one delays no other. The stream must be closed before these channels.
      */
     public CommandsStream openCommands()
     {
         lastStreamId = StreamIds.clientsStreamId(lastStreamId + 1);
-        final FrameSubscription udp = udpSubscription(lastStreamId);
-        final FrameSubscription ipc = ipcSubscription(lastStreamId);
         final Arrivals arrivals = new Arrivals(aeron.context().aeronDirectory(), lastStreamId);
-        return new CommandsStream(lastStreamId, arrivals, new FrameSubscriptions(
-            udp == null ? null : udp.oldestFirst().reportTo(arrivals), ipc == null ? null : ipc.reportTo(arrivals)));
+        final FrameSubscription udp = udpChannel == null ? null :
+            FrameSubscription.begin(aeron, udpChannel, lastStreamId, responseOption(), arrivals).oldestFirst();
+        final FrameSubscription ipc =
+            ipcMembers == 0 ? null : FrameSubscription.begin(aeron, Channels.IPC, lastStreamId, Channels.IPC, arrivals);
+        return new CommandsStream(lastStreamId, arrivals, new FrameSubscriptions(udp, ipc));
     }
 
     /** Continues to connect to members. Call this in each duty cycle. */

@@ -23,6 +23,12 @@ public final class CommandsStream implements AutoCloseable
         return streamId;
     }
 
+    /** Whether the driver has opened the stream. Throws if it has refused to. */
+    public boolean isOpen()
+    {
+        return subscriptions.areOpen();
+    }
+
     public Arrivals arrivals()
     {
         return arrivals;

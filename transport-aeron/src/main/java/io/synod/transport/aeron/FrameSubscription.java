@@ -30,7 +30,11 @@ final class FrameSubscription implements AutoCloseable
     private final ControlledFragmentHandler fragments = this::onFragment;
     /** The offset in Aeron's term buffer of the first fragment of each sender's latest frame, by Aeron session id. */
     private final Int2IntHashMap firstOffsets = new Int2IntHashMap(-1);
-    private final Subscription subscription;
+    private final Aeron aeron;
+    private final String option;
+    /** Null while the driver is opening it, for {@link #registrationId}. */
+    private Subscription subscription;
+    private long registrationId;
     private final boolean isShared;
     private ControlledFrameHandler handler;
     private int streamId;
@@ -46,12 +50,41 @@ final class FrameSubscription implements AutoCloseable
      */
     FrameSubscription(final Aeron aeron, final String channel, final int streamId, final String option)
     {
-        isShared = Channels.IPC.equals(channel);
-        subscription = subscribe(aeron, channel, streamId, option);
+        this(aeron, channel, option);
+        subscription = subscribe(channel, streamId);
     }
 
-    private Subscription subscribe(
-        final Aeron aeron, final String channel, final int streamId, final String option)
+    private FrameSubscription(final Aeron aeron, final String channel, final String option)
+    {
+        this.aeron = aeron;
+        this.option = option;
+        isShared = Channels.IPC.equals(channel);
+    }
+
+    /** Begins to open a stream of commands, on a channel that is bound already. Does not wait for the driver. */
+    static FrameSubscription begin(
+        final Aeron aeron, final String channel, final int streamId, final String option, final Arrivals arrivals)
+    {
+        final FrameSubscription frames = new FrameSubscription(aeron, channel, option).reportTo(arrivals);
+        frames.registrationId =
+            aeron.asyncAddSubscription(channel, streamId, image -> arrivals.onArrival(), frames::onUnavailable);
+        return frames;
+    }
+
+    boolean isOpen()
+    {
+        try
+        {
+            subscription = subscription == null ? aeron.getSubscription(registrationId) : subscription;
+            return subscription != null;
+        }
+        catch (final RegistrationException ex)
+        {
+            throw new ConfigException(option + " cannot be bound: " + ex.getMessage());
+        }
+    }
+
+    private Subscription subscribe(final String channel, final int streamId)
     {
         final NanoClock clock = aeron.context().nanoClock();
         final long deadlineNs = clock.nanoTime() + RETRY_FOR_NS;
@@ -127,6 +160,10 @@ final class FrameSubscription implements AutoCloseable
 
     int poll(final ControlledFrameHandler newHandler, final int fragmentLimit)
     {
+        if (subscription == null && !isOpen())
+        {
+            return 0;
+        }
         handler = newHandler;
         return isOldestFirst ? pollOldest(fragmentLimit) : subscription.controlledPoll(fragments, fragmentLimit);
     }
@@ -164,7 +201,14 @@ final class FrameSubscription implements AutoCloseable
     @Override
     public void close()
     {
-        subscription.close();
+        if (subscription != null)
+        {
+            subscription.close();
+        }
+        else if (!aeron.isClosed())
+        {
+            aeron.asyncRemoveSubscription(registrationId);
+        }
         assembler.clear();
     }
 }

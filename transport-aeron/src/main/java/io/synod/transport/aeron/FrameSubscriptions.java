@@ -53,6 +53,16 @@ final class FrameSubscriptions implements AutoCloseable
                 new FrameSubscription(aeron, Channels.IPC, Channels.ipcRequestsStreamId(own.advertised()), option));
     }
 
+    boolean areOpen()
+    {
+        boolean areOpen = true;
+        for (final FrameSubscription subscription : all)
+        {
+            areOpen &= subscription.isOpen();
+        }
+        return areOpen;
+    }
+
     /** Polls for a handler that never applies back pressure. */
     int pollAll(final FrameHandler newHandler, final int fragmentLimit)
     {

@@ -168,7 +168,7 @@ public final class MemberAddresses
         }
     }
 
-    Stream<MemberAddress> stream()
+    public Stream<MemberAddress> stream()
     {
         return Stream.of(byId).filter(Objects::nonNull);
     }

@@ -39,7 +39,6 @@ final class FakeLog implements CommandSource.Opener
     volatile boolean isClosed;
     volatile boolean isDown;
     volatile Runnable onPoll = () -> {};
-    volatile boolean notifiesArrivals;
     volatile LongToIntFunction lengths = sequence -> 100;
 
     void append(final int count)
@@ -161,22 +160,15 @@ final class FakeLog implements CommandSource.Opener
         }
 
         @Override
-        public void wake()
-        {
-            waiting.forEach(LockSupport::unpark);
-        }
-
-        @Override
         public boolean isServed()
         {
             return !isDown;
         }
 
         @Override
-        public boolean onArrival(final Runnable action)
+        public void onArrival(final Runnable action)
         {
-            onArrival = notifiesArrivals ? action : () -> {};
-            return notifiesArrivals;
+            onArrival = action;
         }
 
         @Override

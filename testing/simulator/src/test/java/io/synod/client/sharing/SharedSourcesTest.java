@@ -29,7 +29,6 @@ import io.synod.LogTruncatedException;
 import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
-import io.synod.handle.VirtualThreads;
 import io.synod.protocol.InvariantViolation;
 import io.synod.simulator.mutant.TestScript;
 
@@ -37,7 +36,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** The rules of shared streams. It is in this module because its mutants are. */
 public final class SharedSourcesTest
@@ -320,27 +318,11 @@ public final class SharedSourcesTest
     @Test
     void aWaitingThreadDoesNotSpinWhileAnotherFillsTheRing()
     {
-        log.notifiesArrivals = true;
         final List<Checked> all = sharing(2);
         log.append(1);
         log.onPoll = () -> assertTrue(all.get(1).subscription.beginWait(0) > 0);
         all.get(0).drain();
         assertEquals(0, all.get(1).subscription.beginWait(0));
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aVirtualThreadRunsItsHandlerButNeverTakesTheSource(final boolean notifiesArrivals) throws Exception
-    {
-        assumeTrue(Runtime.version().feature() >= 21, "this JDK has no virtual threads");
-        log.notifiesArrivals = notifiesArrivals;
-        final Checked reader = sharing(2).get(0);
-        log.append(1);
-        log.onPoll = () -> assertFalse(VirtualThreads.isVirtual(Thread.currentThread()));
-        reader.action = () -> assertTrue(VirtualThreads.isVirtual(Thread.currentThread()));
-        final FutureTask<Integer> poll = new FutureTask<>(() -> reader.poll(1));
-        Thread.class.getMethod("startVirtualThread", Runnable.class).invoke(null, poll);
-        assertEquals(1, poll.get());
     }
 
     @Test
@@ -412,12 +394,10 @@ public final class SharedSourcesTest
         assertEquals(1, log.open.size());
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void threadsReadIntactCommandsWhileOthersOverwriteTheRing(final boolean notifiesArrivals) throws Exception
+    @Test
+    void threadsReadIntactCommandsWhileOthersOverwriteTheRing() throws Exception
     {
         final int total = 100_000;
-        log.notifiesArrivals = notifiesArrivals;
         final List<FutureTask<Void>> readers = Stream.generate(() -> new Checked(1)).limit(4).toList().stream()
             .map(one -> new FutureTask<Void>(() ->
             {
@@ -443,7 +423,6 @@ public final class SharedSourcesTest
     @RepeatedTest(3)
     void anArrivalWakesEveryThreadThatAwaitsAny() throws Exception
     {
-        log.notifiesArrivals = true;
         final List<FutureTask<Void>> readers = sharing(3).stream().map(one -> new FutureTask<Void>(() ->
         {
             while (one.subscription.poll(1) == 0)

@@ -1,0 +1,224 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.client.aeron;
+
+import java.util.concurrent.CompletableFuture;
+
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.AgentTerminationException;
+
+import io.synod.client.loop.ClientTransport;
+import io.synod.client.loop.MemberChannels;
+import io.synod.client.loop.TransportStoppedException;
+import io.synod.protocol.ConfigException;
+import io.synod.protocol.MemberSet;
+import io.synod.support.Daemon;
+import io.synod.transport.aeron.AddressWatch;
+import io.synod.transport.aeron.ClientChannels;
+import io.synod.transport.aeron.DriverMode;
+import io.synod.transport.aeron.FrameHandler;
+import io.synod.transport.aeron.ListenAddress;
+import io.synod.transport.aeron.MemberAddresses;
+import io.synod.transport.aeron.Sleeper;
+import io.synod.transport.aeron.TransportConfig;
+import io.synod.transport.aeron.TransportDriver;
+import io.synod.transport.client.RequestEncoder;
+
+/**
+ * Opens a client's channels over Aeron. Each time, it starts a media driver or connects to one. That resolves names and
+ * creates files, so a short-lived thread opens and closes the channels, and the loop runs them in between.
+ */
+public final class AeronTransport implements ClientTransport
+{
+    /** Opens the request channels to all members, and the response channel. */
+    @FunctionalInterface
+    private interface Opener
+    {
+        ClientChannels open(TransportDriver driver, MemberAddresses members);
+    }
+
+    private final TransportConfig config;
+    private final Opener opener;
+    /** Null for the channels of a node, whose address is fixed. */
+    private final AddressWatch address;
+    /** The thread that runs a node's media driver; null for a remote client, or if the driver has its own threads. */
+    private final Sleeper driverThread;
+    /** Whether the channels were closed because this machine's address has changed. */
+    private volatile boolean isMoving;
+    private volatile Sleeper sockets;
+
+    private AeronTransport(
+        final TransportConfig config, final AddressWatch address, final Sleeper driverThread, final Opener opener)
+    {
+        this.config = config;
+        this.address = address;
+        this.driverThread = driverThread;
+        this.opener = opener;
+    }
+
+    /** Creates the transport of a remote client. The members must be able to reach {@code responseHost}. */
+    public static AeronTransport ofClient(final TransportConfig config, final String responseHost)
+    {
+        final AddressWatch address = new AddressWatch(responseHost);
+        return new AeronTransport(config, address, null,
+            (driver, members) -> new ClientChannels(driver, config, members, address.onOpen(members)));
+    }
+
+    /**
+     * Creates the transport of an embedded node. It uses the node's media driver, and shared memory to the local
+     * member, which listens at {@code own}.
+     */
+    public static AeronTransport ofNode(
+        final TransportDriver driver, final TransportConfig transport, final ListenAddress own)
+    {
+        final TransportConfig config = transport.withSharedDriver(driver.directory());
+        return new AeronTransport(config, null, driver.sleeper(), (client, members) -> own.isApart() ?
+            new ClientChannels(client, config, members, own) :
+            new ClientChannels(client, config, members, own.host(), own.advertised().memberId()));
+    }
+
+    /** The sleeper that a datagram wakes; null unless the loop's thread is running a media driver. */
+    public Sleeper sockets()
+    {
+        return sockets;
+    }
+
+    @Override
+    public int maxCommandLength()
+    {
+        return TransportConfig.maxFrameLength(config.requestTermLength()) - RequestEncoder.APPEND_HEAD_LENGTH;
+    }
+
+    @Override
+    public CompletableFuture<MemberChannels> open(final MemberAddresses members)
+    {
+        return CompletableFuture.supplyAsync(() -> launch(members), AeronTransport::runAside);
+    }
+
+    @Override
+    public CompletableFuture<MemberChannels> reopen(final MemberAddresses members)
+    {
+        return CompletableFuture.supplyAsync(() -> relaunch(members), AeronTransport::runAside);
+    }
+
+    private static void runAside(final Runnable task)
+    {
+        try
+        {
+            Daemon.start("synod-channels", task);
+        }
+        catch (final OutOfMemoryError ex)
+        {
+            // Resources must be released even if no thread can be created.
+            task.run();
+        }
+    }
+
+    private MemberChannels relaunch(final MemberAddresses members)
+    {
+        if (config.driverMode() == DriverMode.EXTERNAL && !TransportDriver.isRunning(config.driverDirectory()))
+        {
+            throw new TransportStoppedException("the media driver in transport.driverDirectory=" +
+                config.driverDirectory() + " is no longer running: restart it, or close this client and use " +
+                "another node");
+        }
+        try
+        {
+            return launch(members);
+        }
+        catch (final ConfigException ex)
+        {
+            if (!isMoving)
+            {
+                throw ex;
+            }
+            // The response host is not an address of this machine at the moment.
+            return null;
+        }
+    }
+
+    private MemberChannels launch(final MemberAddresses members)
+    {
+        final TransportDriver driver = TransportDriver.launch(config, error ->
+        {
+            // Ignored: unreachable members are retried, and a node handles the errors of its own driver.
+        });
+        try
+        {
+            final MemberChannels channels = new Channels(driver, opener.open(driver, members), members.members());
+            isMoving = false;
+            return channels;
+        }
+        catch (final Throwable ex)
+        {
+            CloseHelper.quietClose(driver);
+            throw ex;
+        }
+    }
+
+    /** Channels with their own Aeron client. */
+    private final class Channels extends AeronChannels
+    {
+        private final TransportDriver driver;
+        private final long members;
+        private boolean hasReplies;
+
+        private Channels(final TransportDriver driver, final ClientChannels channels, final long members)
+        {
+            super(channels, driver);
+            this.driver = driver;
+            this.members = members;
+        }
+
+        @Override
+        public int work()
+        {
+            if (sockets == null && driver.sleeper() != null)
+            {
+                sockets = driver.sleeper();
+            }
+            if (address != null && address.isCheckDue() && address.hasChanged(takeSilence()))
+            {
+                isMoving = true;
+                throw new AgentTerminationException("the sockets have an address that this machine no longer uses");
+            }
+            return driver.doWork() + super.work();
+        }
+
+        /** Whether a member is unreachable, or none has responded since the last call. */
+        private boolean takeSilence()
+        {
+            boolean isSilent = !hasReplies;
+            hasReplies = false;
+            for (int id = MemberSet.first(members); id != MemberSet.NOBODY; id = MemberSet.next(members, id))
+            {
+                isSilent |= maxWholeLength(id) == 0;
+            }
+            return isSilent;
+        }
+
+        @Override
+        public int pollReplies(final FrameHandler handler, final int fragmentLimit)
+        {
+            final int count = super.pollReplies(handler, fragmentLimit);
+            hasReplies |= count > 0;
+            return count;
+        }
+
+        @Override
+        public void onTransfer()
+        {
+            if (driverThread != null)
+            {
+                driverThread.wake();
+            }
+        }
+
+        @Override
+        public CompletableFuture<Void> close()
+        {
+            sockets = null;
+            return CompletableFuture.runAsync(
+                () -> CloseHelper.closeAll(super::close, driver), AeronTransport::runAside);
+        }
+    }
+}

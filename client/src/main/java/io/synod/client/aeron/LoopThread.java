@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.client.aeron;
+
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+
+import org.agrona.concurrent.IdleStrategy;
+
+import io.synod.client.loop.ClientLoop;
+import io.synod.client.loop.LoopHost;
+import io.synod.support.Daemon;
+import io.synod.transport.aeron.NapIdleStrategy;
+import io.synod.transport.aeron.Sleeper;
+
+/** Runs a loop on a daemon thread. The thread starts with the first task, and exits when the loop is idle. */
+public final class LoopThread implements LoopHost
+{
+    public static final String NAME = "synod-client";
+
+    /** The longest sleep while requests are in flight. */
+    private static final long MAX_NAP_NS = 4_000_000L;
+    /** The longest sleep if nothing wakes the thread when a datagram arrives. */
+    private static final long POLLING_NAP_NS = 1_000_000L;
+    /** The longest sleep without requests. The thread may run the media driver, whose heartbeats are 100 ms apart. */
+    private static final long REST_NS = 50_000_000L;
+
+    private final ClientLoop loop;
+    private final Supplier<Sleeper> sleepers;
+    private final IdleStrategy polling;
+    private final Sleeper plain = new Sleeper();
+    private final AtomicBoolean isRunning = new AtomicBoolean();
+    private volatile Sleeper sleeper = plain;
+
+    /**
+     * Starts no thread yet.
+     *
+     * @param sleepers returns the sleeper that arriving frames wake; null while there is none.
+     * @param polling  the idle strategy of a thread that never sleeps; null to sleep.
+     */
+    public LoopThread(final ClientLoop loop, final Supplier<Sleeper> sleepers, final IdleStrategy polling)
+    {
+        this.loop = loop;
+        this.sleepers = sleepers;
+        this.polling = polling;
+    }
+
+    @Override
+    public void wake()
+    {
+        start();
+        sleeper.wake();
+    }
+
+    /** Starts the thread too, in case the system could not create it at the last {@link #wake}. */
+    @Override
+    public void park(final long maxNs)
+    {
+        start();
+        LoopHost.super.park(maxNs);
+    }
+
+    private void start()
+    {
+        if (isRunning.get() || loop.isIdle() || !isRunning.compareAndSet(false, true))
+        {
+            return;
+        }
+        try
+        {
+            Daemon.start(NAME, this::run);
+        }
+        catch (final OutOfMemoryError ex)
+        {
+            isRunning.set(false);
+            throw ex;
+        }
+    }
+
+    private void run()
+    {
+        IdleStrategy idle = null;
+        while (true)
+        {
+            try
+            {
+                final int workCount = loop.doWork();
+                if (workCount == 0 && loop.isIdle() && tryExit())
+                {
+                    return;
+                }
+                idle = follow(idle);
+                idle.idle(workCount);
+                // Nothing is meant to interrupt this thread, and the flag would end every sleep at once.
+                Thread.interrupted();
+            }
+            catch (final OutOfMemoryError ex)
+            {
+                LockSupport.parkNanos(this, MAX_NAP_NS);
+            }
+        }
+    }
+
+    private boolean tryExit()
+    {
+        isRunning.set(false);
+        // A signal that came before the line above has not started another thread.
+        return loop.isIdle() || !isRunning.compareAndSet(false, true);
+    }
+
+    /** Returns the idle strategy for the current sleeper, which changes when the channels open or close. */
+    private IdleStrategy follow(final IdleStrategy current)
+    {
+        final Sleeper woken = sleepers.get();
+        final Sleeper next = woken == null ? plain : woken;
+        if (polling != null || current != null && next.equals(sleeper))
+        {
+            return polling != null ? polling : current;
+        }
+        sleeper.cancel();
+        sleeper = next;
+        return woken == null ? new NapIdleStrategy(next, POLLING_NAP_NS) :
+            new NapIdleStrategy(next, MAX_NAP_NS).resting(
+                Math.min(REST_NS, loop.times().keepAliveIntervalNs() / 4), workCount -> !loop.isResting());
+    }
+}

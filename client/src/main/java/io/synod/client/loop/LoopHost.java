@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.client.loop;
+
+import java.util.concurrent.locks.LockSupport;
+
+/** Runs a {@link ClientLoop}. Any thread may call these methods. */
+public interface LoopHost
+{
+    /** Makes the loop take a step soon. Must not block. */
+    void wake();
+
+    /** Called by each poll of an appender, querier or subscription. Returns a work count. */
+    default int poll()
+    {
+        return 0;
+    }
+
+    /** Blocks a thread that waits for the loop, until it is unparked or interrupted. May return early. */
+    default void park(final long maxNs)
+    {
+        if (maxNs == Long.MAX_VALUE)
+        {
+            LockSupport.park(this);
+        }
+        else
+        {
+            LockSupport.parkNanos(this, maxNs);
+        }
+    }
+
+    /** Whether the loop runs only during {@link #poll} and {@link #park}. */
+    default boolean runsOnCallers()
+    {
+        return false;
+    }
+}
