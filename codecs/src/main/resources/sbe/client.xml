@@ -65,6 +65,7 @@
     <sbe:message name="KeepAlive" id="3" description="The client is there; answered with MemberState">
         <field name="sessionId" id="1" type="SessionId" description="Which it keeps alive; may be none"/>
         <field name="ackedThrough" id="2" type="RequestId" description="It has the answers to all up to here"/>
+        <field name="ackMode" id="3" type="int32" sinceVersion="7" description="0 direct, 1 shared, 2 none, 3 from the log: see AckMode"/>
     </sbe:message>
 
     <sbe:message name="OpenSession" id="4" description="Wants a session; the leader answers">

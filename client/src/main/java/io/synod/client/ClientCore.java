@@ -34,6 +34,7 @@ public final class ClientCore extends MemberCore
     private final PendingCommands commands;
     private final RequestSender sender;
     private final SessionDoubt doubt;
+    private final AckRace race;
     private final QueryCore queries;
     private final AdminRequests admin;
     private final LongAnswers longAnswers = new LongAnswers();
@@ -49,7 +50,8 @@ public final class ClientCore extends MemberCore
     /**
      * Creates a client that has no session yet.
      *
-     * @param nearest          the member for queries that any member may answer; {@link Members#NOBODY} for none.
+     * @param nearest          the member in this process, or {@link Members#NOBODY}. It gets the queries that any
+     *                         member may answer, and may acknowledge commands.
      * @param maxRequests      the maximum number of unacknowledged requests; a power of two.
      * @param maxBytes         their maximum total size; a power of two.
      * @param maxCommandLength the limit in bytes until the leader reports its own.
@@ -69,7 +71,9 @@ public final class ClientCore extends MemberCore
         commands =
             new PendingCommands(members, links, times.retryIntervalNs(), maxRequests, maxBytes, maxCommandLength);
         sender = commands.sender();
-        doubt = new SessionDoubt(members, links, sender, times);
+        doubt = new SessionDoubt(members, sender, times);
+        race = new AckRace(members, sender, nearest, times);
+        members.askForAcks(race::modeOf);
         queries = new QueryCore(members, links, times, nearest);
         admin = new AdminRequests(members, links, seed);
     }
@@ -218,6 +222,7 @@ public final class ClientCore extends MemberCore
         {
             trim();
         }
+        race.work(nowNs);
         return members.work(sessionId(), sender.ackedThrough()) + queries.work() + admin.work(nowNs) + workForSession();
     }
 
@@ -423,6 +428,7 @@ public final class ClientCore extends MemberCore
         if (runs.sessionId() == sessionId())
         {
             commands.onAcks(runs);
+            race.onAcks(memberId, nowNs);
         }
     }
 

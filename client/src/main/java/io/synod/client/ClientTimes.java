@@ -11,10 +11,14 @@ import io.synod.protocol.ConfigException;
  * @param memberTimeoutNs     how long a member can be silent before it is considered down; at least two keep-alive
  *                            intervals.
  * @param retryIntervalNs     how long to wait for a response before a request is resent.
+ * @param ownAckTimeoutNs     how long a client inside a follower waits for that member's acknowledgement before it
+ *                            asks the leader.
  */
 public record ClientTimes(
-    long connectIntervalNs, long keepAliveIntervalNs, long memberTimeoutNs, long retryIntervalNs)
+    long connectIntervalNs, long keepAliveIntervalNs, long memberTimeoutNs, long retryIntervalNs, long ownAckTimeoutNs)
 {
+    private static final int OWN_ACK_TIMEOUTS_PER_KEEP_ALIVE = 16;
+
     public ClientTimes
     {
         if (connectIntervalNs <= 0 || keepAliveIntervalNs <= 0 || retryIntervalNs <= 0)
@@ -27,6 +31,15 @@ public record ClientTimes(
             throw new ConfigException("times.keepAliveInterval=" + keepAliveIntervalNs +
                 "ns must be <= times.memberTimeout/2=" + memberTimeoutNs / 2 + "ns");
         }
+    }
+
+    /** Derives {@link #ownAckTimeoutNs}, which is 12.5 ms by default. */
+    public ClientTimes(
+        final long connectIntervalNs, final long keepAliveIntervalNs, final long memberTimeoutNs,
+        final long retryIntervalNs)
+    {
+        this(connectIntervalNs, keepAliveIntervalNs, memberTimeoutNs, retryIntervalNs,
+            keepAliveIntervalNs / OWN_ACK_TIMEOUTS_PER_KEEP_ALIVE);
     }
 
     /** Returns the defaults: a keep-alive every 200 ms, and a member timeout of one second. */

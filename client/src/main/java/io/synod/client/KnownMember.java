@@ -2,6 +2,7 @@
 package io.synod.client;
 
 import io.synod.protocol.Ballot;
+import io.synod.transport.client.AckMode;
 import io.synod.transport.client.ClientVersions;
 import io.synod.transport.client.ClusterMembers;
 import io.synod.transport.client.MachineMethod;
@@ -20,6 +21,9 @@ final class KnownMember
     boolean isOutdated;
     int version = ClientVersions.CURRENT;
     long leaderBallot = Ballot.NONE;
+    int durability;
+    /** The mode in the last keep-alive. */
+    AckMode ackMode = AckMode.DIRECT;
     /** The membership that the member last reported; null before its first report. */
     ClusterMembers cluster;
     long heardNs = LONG_AGO;

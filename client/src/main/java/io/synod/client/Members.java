@@ -2,12 +2,14 @@
 package io.synod.client;
 
 import java.util.Arrays;
+import java.util.function.IntFunction;
 
 import org.agrona.collections.ArrayUtil;
 
 import io.synod.Appender;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
+import io.synod.transport.client.AckMode;
 import io.synod.transport.client.ClientVersions;
 import io.synod.transport.client.ClusterMembers;
 import io.synod.transport.client.MachineMethod;
@@ -27,6 +29,7 @@ public final class Members
     private KnownMember[] members = {};
     private int[] memberIds = {};
     private final KnownMember[] memberOf = new KnownMember[Ballot.MAX_MEMBER_ID + 1];
+    private IntFunction<AckMode> ackModes = memberId -> AckMode.DIRECT;
     private long nowNs;
     private int leader = NOBODY;
     private long leaderBallot = Ballot.NONE;
@@ -62,6 +65,12 @@ public final class Members
     boolean isAdministrator()
     {
         return isAdministrator;
+    }
+
+    /** Sets the source of the mode that each member gets in its keep-alives. */
+    void askForAcks(final IntFunction<AckMode> modes)
+    {
+        ackModes = modes;
     }
 
     private void rebuildTable()
@@ -205,15 +214,33 @@ public final class Members
         }
         // Send the first keep-alive right after connecting, because the session may be about to expire. If it has
         // already expired, the response reports that.
-        final boolean isDue = sessionId != 0 && !member.isSessionReported ||
+        final boolean isDue = sessionId != 0 && !member.isSessionReported || isAckModeDue(member) ||
             intervals.isKeepAliveDue(member.memberId, member.keepAliveSentNs, nowNs);
-        if (isDue && links.outbox(member.memberId).sendKeepAlive(sessionId, ackedThrough))
+        if (isDue && sendKeepAlive(member.memberId, sessionId, ackedThrough))
         {
             member.keepAliveSentNs = intervals.keepAliveSentNs(nowNs);
             member.isSessionReported |= sessionId != 0;
             return 1;
         }
         return 0;
+    }
+
+    /** A request to stop acknowledging waits for the next keep-alive, so that a close race causes no traffic. */
+    private boolean isAckModeDue(final KnownMember member)
+    {
+        final AckMode mode = ackModes.apply(member.memberId);
+        return mode != member.ackMode && mode != AckMode.NONE;
+    }
+
+    boolean sendKeepAlive(final int memberId, final long sessionId, final long ackedThrough)
+    {
+        final AckMode mode = ackModes.apply(memberId);
+        final boolean isSent = links.outbox(memberId).sendKeepAlive(sessionId, ackedThrough, mode);
+        if (isSent)
+        {
+            memberOf[memberId].ackMode = mode;
+        }
+        return isSent;
     }
 
     private long connectIntervalNs(final KnownMember member)
@@ -244,6 +271,7 @@ public final class Members
         member.version = state.version();
         links.onVersion(memberId, state.version());
         member.leaderBallot = state.leaderBallot();
+        member.durability = state.durability();
         if (member.isRefusing)
         {
             markDisconnected(member);
@@ -361,6 +389,14 @@ public final class Members
             newest = Math.max(newest, member.leaderBallot);
         }
         return newest == Ballot.NONE ? NOBODY : Ballot.memberId(newest);
+    }
+
+    /** Whether a member serves this client, follows its leader, and acknowledges at the leader's durability. */
+    boolean followsLeader(final int memberId)
+    {
+        return leader != NOBODY && memberId != leader && isServing(memberId) &&
+            memberOf[memberId].leaderBallot == leaderBallot &&
+            memberOf[memberId].durability == memberOf[leader].durability;
     }
 
     /** Whether messages reach a member's node. The member might not reply even so. */

@@ -148,6 +148,17 @@ final class RequestSender
         return requestId <= sentThrough;
     }
 
+    long sentThrough()
+    {
+        return sentThrough;
+    }
+
+    /** Whether a request was sent in this session, and has no outcome yet. */
+    boolean isInFlight(final long requestId)
+    {
+        return requestId >= window.firstRequestId() && wasSent(requestId);
+    }
+
     /** Called when the session has ended, and none of the waiting requests is in the log. */
     void forgetSent()
     {

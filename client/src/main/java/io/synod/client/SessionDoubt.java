@@ -17,7 +17,6 @@ final class SessionDoubt
     private static final long NEVER = Long.MIN_VALUE / 2;
 
     private final Members members;
-    private final MemberLinks links;
     private final RequestSender sender;
     private final long intervalNs;
     private long maxSilenceMs = Long.MAX_VALUE;
@@ -25,10 +24,9 @@ final class SessionDoubt
     private long askedNs = NEVER;
     private long firstAnswerNs = NEVER;
 
-    SessionDoubt(final Members members, final MemberLinks links, final RequestSender sender, final ClientTimes times)
+    SessionDoubt(final Members members, final RequestSender sender, final ClientTimes times)
     {
         this.members = members;
-        this.links = links;
         this.sender = sender;
         intervalNs = times.keepAliveIntervalNs();
     }
@@ -60,7 +58,7 @@ final class SessionDoubt
     void work(final long nowNs)
     {
         if (sender.isHeld() && nowNs - askedNs >= intervalNs &&
-            links.outbox(members.leader()).sendKeepAlive(sender.sessionId(), sender.ackedThrough()))
+            members.sendKeepAlive(members.leader(), sender.sessionId(), sender.ackedThrough()))
         {
             askedNs = nowNs;
         }

@@ -12,6 +12,7 @@ import io.synod.protocol.CommandList;
 import io.synod.session.NameReader;
 import io.synod.session.ProducerClaim;
 import io.synod.support.SubjectFilter;
+import io.synod.transport.client.AckMode;
 import io.synod.transport.client.BackupKind;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.RequestOutbox;
@@ -156,7 +157,7 @@ final class Said implements MemberLinks
         }
 
         @Override
-        public boolean sendKeepAlive(final long sessionId, final long ackedThrough)
+        public boolean sendKeepAlive(final long sessionId, final long ackedThrough, final AckMode ackMode)
         {
             return true;
         }

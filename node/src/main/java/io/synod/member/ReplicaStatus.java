@@ -120,6 +120,7 @@ final class ReplicaStatus
         metrics.set(Metric.CONNECTIONS, service.connectionCount());
         metrics.set(Metric.SESSIONS, replica.sessions().openSessions());
         metrics.set(Metric.JOURNAL_FULL, replica.isJournalFull() ? 1 : 0);
+        metrics.set(Metric.OMITTED_ACKS, service.omittedAcks());
         metrics.set(Metric.REFUSED_CLIENTS, service.refusedClients());
         metrics.set(Metric.HELD_CLIENTS, service.throttledClients());
         metrics.set(Metric.REFUSED_FRAMES, refusedFrames.getAsLong());

@@ -373,6 +373,12 @@ public final class SynodNode extends MainLog
         return members.isEmpty() ? setup.members().toString() : members;
     }
 
+    /** Returns a metric of a named log's replica, for tests. */
+    long metricOf(final int logId, final Metric metric)
+    {
+        return process.replicaManager().log(logId).metrics().get(metric);
+    }
+
     /** Returns the HTTP port, for tests that let the operating system choose it. */
     int httpPort()
     {

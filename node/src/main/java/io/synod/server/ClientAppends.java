@@ -12,6 +12,7 @@ import io.synod.protocol.Proposal;
 import io.synod.protocol.Rejection;
 import io.synod.protocol.Role;
 import io.synod.replica.Replica;
+import io.synod.transport.client.AckMode;
 import io.synod.transport.client.SessionEnd;
 import io.synod.transport.upgrade.PreviousClientSchema;
 
@@ -175,9 +176,12 @@ final class ClientAppends
         return false;
     }
 
+    /** How many requests may follow the last one that this member has acknowledged. */
     private int windowOf(final Connection connection)
     {
-        return connection.isWide ? wideWindow(maxInFlight) : maxInFlight;
+        final int window = connection.isWide ? wideWindow(maxInFlight) : maxInFlight;
+        // The client's own member may have acknowledged a window of requests whose votes are still on their way here.
+        return connection.ackMode == AckMode.DIRECT ? window : 2 * window;
     }
 
     /** The number of requests that a session may have in flight while they form runs. */

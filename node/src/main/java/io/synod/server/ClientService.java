@@ -16,6 +16,7 @@ import io.synod.session.Claimant;
 import io.synod.session.NameReader;
 import io.synod.session.ProducerClaim;
 import io.synod.support.SubjectFilter;
+import io.synod.transport.client.AckMode;
 import io.synod.transport.client.Alarm;
 import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.BackupKind;
@@ -42,6 +43,7 @@ public final class ClientService implements RunInbox, DeniedAppends
     private final MemberServices services;
     private final SessionWatch watch;
     private final DueReplies replies;
+    private final FollowerAcks followerAcks;
     private final PositionReplies positions;
     private final StartLookups starts;
     private final ClientThrottle throttle;
@@ -67,6 +69,7 @@ public final class ClientService implements RunInbox, DeniedAppends
         connections = new ConnectionTable(links, clients, config.sessionTimeoutNs());
         watch = new SessionWatch(replica, config.sessionTimeoutNs());
         replies = new DueReplies(replica, config, services);
+        followerAcks = new FollowerAcks(replica, connections);
         positions = new PositionReplies(replica, services);
         starts = new StartLookups(replica, connections, positions, feeds);
         throttle = clients.throttle;
@@ -89,6 +92,7 @@ public final class ClientService implements RunInbox, DeniedAppends
         {
             connections.wakeAll();
         }
+        followerAcks.work();
         return watch.work(nowNs) + starts.work() + connections.sendDue(replies, replica.isJournalFull());
     }
 
@@ -128,6 +132,12 @@ public final class ClientService implements RunInbox, DeniedAppends
     public long commands()
     {
         return appends.commands();
+    }
+
+    /** The number of commands whose acknowledgement was left to the client's own member. */
+    public long omittedAcks()
+    {
+        return replies.omittedAcks();
     }
 
     public long refusedClients()
@@ -184,7 +194,8 @@ public final class ClientService implements RunInbox, DeniedAppends
     }
 
     @Override
-    public void onKeepAlive(final long connectionId, final long sessionId, final long ackedThrough)
+    public void onKeepAlive(
+        final long connectionId, final long sessionId, final long ackedThrough, final AckMode ackMode)
     {
         // Keep the session alive even if the connection is unknown here, because the client may be reconnecting.
         watch.onHeard(sessionId, nowNs);
@@ -205,6 +216,7 @@ public final class ClientService implements RunInbox, DeniedAppends
                 else
                 {
                     services.onAnswersTaken(sessionId, ackedThrough);
+                    followerAcks.onKeepAlive(connection, ackMode, ackedThrough);
                 }
             }
             connections.wake(connection);

@@ -6,6 +6,7 @@ import java.util.function.LongPredicate;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 import io.synod.replica.Replica;
+import io.synod.transport.client.AckMode;
 import io.synod.transport.client.ClusterMembers;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.ReplyOutbox;
@@ -43,6 +44,8 @@ final class Connection
     long takenBallot;
     long takenThrough;
     long ackedThrough;
+    /** Set by {@link ConnectionTable}, and valid only for this session. */
+    AckMode ackMode = AckMode.DIRECT;
     /** Whether the client has sent requests in a wide window. */
     boolean isWide;
     boolean isExpectedDue;

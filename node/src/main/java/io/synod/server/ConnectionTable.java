@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
+import io.synod.transport.client.AckMode;
 import io.synod.transport.client.ClientVersions;
 import io.synod.transport.client.Refusals;
 import io.synod.transport.client.ReplyOutbox;
@@ -32,6 +33,7 @@ final class ConnectionTable
     private final Long2ObjectHashMap<Connection> byId = new Long2ObjectHashMap<>();
     private final Long2ObjectHashMap<Connection> bySession = new Long2ObjectHashMap<>();
     private final List<Connection> busy = new ArrayList<>();
+    private final List<Connection> ackedFromLog = new ArrayList<>();
     private final NodeClients clients;
     private int served;
     /** Where the next iteration resumes in the busy list, which is traversed backward. */
@@ -186,11 +188,31 @@ final class ConnectionTable
         {
             bySession.remove(connection.sessionId, connection);
             connection.use(sessionId);
+            use(connection, AckMode.DIRECT);
             if (!replies.isClosed(sessionId))
             {
                 bySession.put(sessionId, connection);
             }
         }
+    }
+
+    void use(final Connection connection, final AckMode mode)
+    {
+        if (mode == AckMode.FROM_LOG && connection.ackMode != mode)
+        {
+            ackedFromLog.add(connection);
+        }
+        else if (connection.ackMode == AckMode.FROM_LOG && connection.ackMode != mode)
+        {
+            ackedFromLog.remove(connection);
+        }
+        connection.ackMode = mode;
+    }
+
+    /** The connections in {@link AckMode#FROM_LOG}. */
+    List<Connection> ackedFromLog()
+    {
+        return ackedFromLog;
     }
 
     private void add(final Connection connection)
@@ -320,6 +342,7 @@ final class ConnectionTable
     void forget(final Connection connection)
     {
         byId.remove(connection.connectionId);
+        use(connection, AckMode.DIRECT);
         bySession.remove(connection.sessionId, connection);
         if (connection.refusal == Refusals.NONE)
         {

@@ -11,6 +11,7 @@ import io.synod.protocol.Role;
 import io.synod.replica.Replica;
 import io.synod.session.ExpiredSessions.Outcomes;
 import io.synod.session.SessionTable;
+import io.synod.transport.client.AckMode;
 import io.synod.transport.client.AckRuns;
 import io.synod.transport.client.ClusterMembers;
 import io.synod.transport.client.MachineMethod;
@@ -30,6 +31,7 @@ final class DueReplies
     private long reportedBallot;
     private ClusterMembers reportedMembers;
     private boolean wasLeader;
+    private long omittedAcks;
     /** Whether {@link #runs} ends early, before or after a rejection. */
     private boolean endsAtRejection;
     private MachineMethod reportedStuck = MachineMethod.NONE;
@@ -96,6 +98,11 @@ final class DueReplies
     boolean isClosed(final long sessionId)
     {
         return sessionId <= replica.decidedThrough() && !replica.sessions().isOpen(sessionId);
+    }
+
+    long omittedAcks()
+    {
+        return omittedAcks;
     }
 
     void formation(final long formation)
@@ -192,6 +199,12 @@ final class DueReplies
                 connection.isClosedDue = true;
             }
             return 0;
+        }
+        if (connection.ackMode == AckMode.NONE)
+        {
+            omittedAcks += last - connection.ackedThrough;
+            connection.ackedThrough = last;
+            return 1;
         }
         runs.start(sessionId, config.durability());
         for (long requestId = connection.ackedThrough + 1; requestId <= last;)

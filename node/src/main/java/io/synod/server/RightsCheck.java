@@ -14,6 +14,7 @@ import io.synod.protocol.SubscriptionDescriptor;
 import io.synod.session.NameReader;
 import io.synod.session.ProducerClaim;
 import io.synod.support.SubjectFilter;
+import io.synod.transport.client.AckMode;
 import io.synod.transport.client.BackupKind;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.RequestInbox;
@@ -211,13 +212,14 @@ public final class RightsCheck implements RunInbox
     }
 
     @Override
-    public void onKeepAlive(final long connectionId, final long sessionId, final long ackedThrough)
+    public void onKeepAlive(
+        final long connectionId, final long sessionId, final long ackedThrough, final AckMode ackMode)
     {
         if (begin(connectionId))
         {
             // Keep the connection alive even if the sender may not use the session.
             final boolean isOwn = sessionId != 0 && mayUse(sessionId);
-            next.onKeepAlive(connectionId, isOwn ? sessionId : 0, isOwn ? ackedThrough : 0);
+            next.onKeepAlive(connectionId, isOwn ? sessionId : 0, isOwn ? ackedThrough : 0, ackMode);
         }
     }
 

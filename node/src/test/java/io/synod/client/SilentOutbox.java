@@ -7,6 +7,7 @@ import io.synod.protocol.AppendRequest;
 import io.synod.session.NameReader;
 import io.synod.session.ProducerClaim;
 import io.synod.support.SubjectFilter;
+import io.synod.transport.client.AckMode;
 import io.synod.transport.client.BackupKind;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.RequestOutbox;
@@ -28,7 +29,7 @@ class SilentOutbox implements RequestOutbox
     }
 
     @Override
-    public boolean sendKeepAlive(final long sessionId, final long ackedThrough)
+    public boolean sendKeepAlive(final long sessionId, final long ackedThrough, final AckMode ackMode)
     {
         return true;
     }

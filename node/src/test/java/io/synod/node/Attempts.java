@@ -17,6 +17,7 @@ import io.synod.protocol.CommandList;
 import io.synod.session.ProducerClaim;
 import io.synod.support.SubjectFilter;
 import io.synod.transport.MachineStep;
+import io.synod.transport.client.AckMode;
 import io.synod.transport.client.BackupKind;
 import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
@@ -258,7 +259,7 @@ final class Attempts
         session.line.send(to -> to.sendAskAnswers(session.id, 1));
         submit(session, "app/put");
         final Line own = ownLine();
-        own.send(to -> to.sendKeepAlive(session.id, 0));
+        own.send(to -> to.sendKeepAlive(session.id, 0, AckMode.DIRECT));
         own.status();
         session.line.send(to -> to.sendAppend(AppendRequest.of(session.id, 2, "app/put".getBytes(US_ASCII))));
         session.line.client().await("acknowledged", () -> session.line.all("onAcks").size() > 1);

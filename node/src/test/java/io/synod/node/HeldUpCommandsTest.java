@@ -18,6 +18,7 @@ import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.aeron.PeerChannels;
 import io.synod.transport.aeron.TransportConfig;
 import io.synod.transport.aeron.TransportDriver;
+import io.synod.transport.client.AckMode;
 import io.synod.transport.client.RequestOrder;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -89,7 +90,7 @@ final class HeldUpCommandsTest
 
             TestCluster.await("both taken", () ->
             {
-                line.links().outbox(0).sendKeepAlive(7, 0);
+                line.links().outbox(0).sendKeepAlive(7, 0, AckMode.DIRECT);
                 line.links().outbox(0).sendAskMachine(1, 0, COMMAND.buffer(), 0, 8);
                 turn.run();
                 return taken >= 2;

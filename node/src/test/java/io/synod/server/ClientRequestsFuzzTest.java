@@ -24,6 +24,7 @@ import io.synod.session.SavedPositions;
 import io.synod.testkit.DirectCluster;
 import io.synod.transport.FrameChecksum;
 import io.synod.transport.MachineStep;
+import io.synod.transport.client.AckMode;
 import io.synod.transport.client.AnswerLimits;
 import io.synod.transport.client.BackupKind;
 import io.synod.transport.client.ClientIdentity;
@@ -65,7 +66,7 @@ class ClientRequestsFuzzTest extends FuzzTarget
             script(client -> client.sendAppend(AppendRequest.of(SESSION, 2, new byte[8]))),
             script(client -> client.sendAppend(
                 AppendRequest.of(SESSION, 2, AppendRequest.PLAIN, new UnsafeBuffer(new byte[8])))),
-            script(client -> client.sendKeepAlive(SESSION, 1)),
+            script(client -> client.sendKeepAlive(SESSION, 1, AckMode.DIRECT)),
             script(client -> client.sendAskAnswers(SESSION, 1)),
             script(client -> client.sendCloseSession(SESSION)),
             script(client -> client.sendSubscribe(1, 1)),

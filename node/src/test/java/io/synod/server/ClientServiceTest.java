@@ -13,6 +13,7 @@ import io.synod.quorum.Membership;
 import io.synod.replica.Replica;
 import io.synod.replica.ReplicaConfig;
 import io.synod.testkit.DirectCluster;
+import io.synod.transport.client.AckMode;
 import io.synod.transport.client.AnswerLimits;
 import io.synod.transport.client.ClientVersions;
 import io.synod.transport.client.MemberStatus;
@@ -128,7 +129,7 @@ final class ClientServiceTest
         service.onCloseSession(CLIENT, session);
         pass(SECOND_NS);
 
-        service.onKeepAlive(CLIENT + 1, session, 0);
+        service.onKeepAlive(CLIENT + 1, session, 0, AckMode.DIRECT);
         service.onAskAnswers(CLIENT + 1, session, 1);
         result(session, 1, 8);
         pass(SECOND_NS);
@@ -286,7 +287,7 @@ final class ClientServiceTest
         // given: as much is kept for it as may be
         final long session = openSession(5);
         told.room = 0;
-        service.onKeepAlive(CLIENT, session, 0);
+        service.onKeepAlive(CLIENT, session, 0, AckMode.DIRECT);
         int kept = 0;
         while (result(session, kept + 1, 16 << 10))
         {
@@ -298,7 +299,7 @@ final class ClientServiceTest
         for (int i = 0; i < 6; i++)
         {
             pass(TIMEOUT_NS / 4);
-            service.onKeepAlive(CLIENT, session, 0);
+            service.onKeepAlive(CLIENT, session, 0, AckMode.DIRECT);
         }
 
         // then: the state machine that waits for it goes on
@@ -310,7 +311,7 @@ final class ClientServiceTest
     void aClientThatReadsAgainGetsAllThatWasKeptInOrder()
     {
         final long session = openSession(5);
-        service.onKeepAlive(CLIENT, session, 0);
+        service.onKeepAlive(CLIENT, session, 0, AckMode.DIRECT);
         told.words.clear();
         int sent = 0;
         for (int round = 0; round < 50; round++)
@@ -322,7 +323,7 @@ final class ClientServiceTest
             }
             told.room = 100 * (round % 13);
             pass(SECOND_NS / 20);
-            service.onKeepAlive(CLIENT, session, 0);
+            service.onKeepAlive(CLIENT, session, 0, AckMode.DIRECT);
         }
         told.room = Integer.MAX_VALUE;
         pass(SECOND_NS / 10);
@@ -371,7 +372,7 @@ final class ClientServiceTest
     @Test
     void longAnswersComeInPartsAndLostOnesAreReported()
     {
-        service.onKeepAlive(CLIENT, 1000, 0);
+        service.onKeepAlive(CLIENT, 1000, 0, AckMode.DIRECT);
         told.words.clear();
         assertTrue(service.machineAnswers().onResult(1000, 1, 1, LONG_ANSWER, 0, 16 << 10));
         assertTrue(service.machineAnswers().onResult(1000, 2, 2, LONG_ANSWER, 0, (16 << 10) + 1));
@@ -388,9 +389,9 @@ final class ClientServiceTest
     void resultsGoToTheClientThatBeganLastToSpeakForASession()
     {
         final long session = openSession(5);
-        service.onKeepAlive(CLIENT, session, 0);
+        service.onKeepAlive(CLIENT, session, 0, AckMode.DIRECT);
         service.onConnect(CLIENT + 1, 1, 2, "elsewhere", ClientVersions.CURRENT);
-        service.onKeepAlive(CLIENT + 1, session, 0);
+        service.onKeepAlive(CLIENT + 1, session, 0, AckMode.DIRECT);
 
         assertTrue(result(session, 1, 8));
         service.onDisconnect(CLIENT + 1);
@@ -454,13 +455,13 @@ final class ClientServiceTest
         for (int i = 0; i < 10; i++)
         {
             pass(TIMEOUT_NS / 4);
-            service.onKeepAlive(CLIENT, session, 0);
+            service.onKeepAlive(CLIENT, session, 0, AckMode.DIRECT);
         }
         assertTrue(replica.sessions().isOpen(session));
 
         replica.closeSession(session, 2);
         pass(SECOND_NS / 10);
-        service.onKeepAlive(CLIENT, session, 0);
+        service.onKeepAlive(CLIENT, session, 0, AckMode.DIRECT);
         pass(SECOND_NS / 10);
 
         assertEquals("expired " + session + " after 0", told.last("expired"));

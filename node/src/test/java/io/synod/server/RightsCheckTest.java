@@ -24,6 +24,7 @@ import io.synod.session.NameReader;
 import io.synod.session.ProducerClaim;
 import io.synod.support.SubjectFilter;
 import io.synod.transport.MachineStep;
+import io.synod.transport.client.AckMode;
 import io.synod.transport.client.BackupKind;
 import io.synod.transport.client.LogNote;
 import io.synod.transport.client.MemberChange;
@@ -265,6 +266,7 @@ final class RightsCheckTest
             type == int.class ? 0 :
             type == String.class ? "billing" :
             type == BackupKind.class ? BackupKind.COPY :
+            type == AckMode.class ? AckMode.DIRECT :
             type == NameReader.class ? NameReader.NONE :
             type == AppendRequest.class ? AppendRequest.of(1, 1, new byte[8]) :
             type == SubjectFilter.class ? SubjectFilter.of("*") :
@@ -372,8 +374,8 @@ final class RightsCheckTest
     {
         owner = Sender.of(Party.client("billing", EnumSet.of(Right.APPEND))).owner();
         party = Party.client("crow", EnumSet.of(Right.APPEND));
-        checked.onKeepAlive(2, 1, 5);
-        assertArrayEquals(new Object[]{2L, 0L, 0L}, passedWith, "only the connection is kept");
+        checked.onKeepAlive(2, 1, 5, AckMode.DIRECT);
+        assertArrayEquals(new Object[]{2L, 0L, 0L, AckMode.DIRECT}, passedWith, "only the connection is kept");
         passed.clear();
         checked.onAskAnswers(2, 1, 1);
         checked.onCloseSession(2, 1);
@@ -416,8 +418,8 @@ final class RightsCheckTest
     void aSessionWithoutAnOwnerStillNeedsTheRightToAppend()
     {
         party = Party.client("reader", EnumSet.of(Right.READ));
-        checked.onKeepAlive(2, 1, 5);
-        assertArrayEquals(new Object[]{2L, 0L, 0L}, passedWith);
+        checked.onKeepAlive(2, 1, 5, AckMode.DIRECT);
+        assertArrayEquals(new Object[]{2L, 0L, 0L, AckMode.DIRECT}, passedWith);
     }
 
     @Test

@@ -26,9 +26,12 @@ import io.synod.Listener;
 import io.synod.OrderedLog;
 import io.synod.Start;
 import io.synod.member.peers.FeatureLevel;
+import io.synod.node.NodeReport;
 import io.synod.node.SynodClient;
+import io.synod.node.SynodNode;
 import io.synod.testkit.Steady;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -110,6 +113,44 @@ final class RollingUpgradeTest
         anOldClientUsesWhatNeedsUpgradedMembers();
     }
 
+    @Test
+    void theClientInAnUpgradedFollowerAppendsUnderEachLeader() throws Exception
+    {
+        IntStream.range(1, MEMBERS).forEach(id -> members[id] = processes.startWith(released, "old" + id, node(id)));
+        try (SynodNode node = Steady.of(SynodNode.builder(0, addresses, directory.resolve("member0"))::option)
+            .option("segmentLength", "4m").namedLogs().start())
+        {
+            Processes.awaitResult(run -> run.exitCode() == 0, with("doctor"));
+            appendOn(node, 1);
+            stop(2);
+            startUpgraded(2);
+            appendOn(node, 2);
+            assertEquals(0, omittedAcks(2), "no follower decides early while a member is older");
+            stop(1);
+            startUpgraded(1);
+            appendOn(node, 2);
+            Processes.await("the follower acknowledges",
+                () -> node.appendAsync(new byte[1]).join() > 0 && omittedAcks(2) > 0);
+        }
+    }
+
+    /** Appends one command at a time for several keep-alive intervals, and checks that each is stored once. */
+    private void appendOn(final SynodNode node, final int leader)
+    {
+        Processes.awaitResult(run -> run.exitCode() == 0, with("member", "transfer", Integer.toString(leader)));
+        final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
+        while (System.nanoTime() - endNs < 0)
+        {
+            assertEquals(++lines, node.appendAsync(new byte[1]).join());
+        }
+    }
+
+    private long omittedAcks(final int id)
+    {
+        return assertDoesNotThrow(() -> NodeReport.read(directory.resolve("member" + id))).counters()
+            .get("omittedAcks");
+    }
+
     /** The previous client schema has no fields for the kinds of a backup, or for a start beyond the end of the log. */
     private void aNewClientUsesThePreviousForms()
     {
@@ -128,6 +169,11 @@ final class RollingUpgradeTest
         feedClients();
         stop(id);
         feedClients();
+        startUpgraded(id);
+    }
+
+    private void startUpgraded(final int id)
+    {
         members[id] = processes.start("new" + id, null, node(id));
         Processes.awaitResult(run -> run.exitCode() == 0, with("doctor"));
     }

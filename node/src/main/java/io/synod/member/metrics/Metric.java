@@ -19,6 +19,7 @@ public enum Metric
     DURABLE_POSITION("durablePosition: Position up to which the journal is durable.", Unit.BYTES),
     CAMPAIGNS("campaigns: Elections that this member has started.", Unit.TOTAL),
     COMMANDS("commands: Commands received from clients.", Unit.TOTAL),
+    OMITTED_ACKS("omittedAcks: Commands that this leader left to the client's own member to acknowledge.", Unit.TOTAL),
     CONNECTIONS("connections: Connected clients."),
     SESSIONS("sessions: Open sessions of appending clients."),
     SUBSCRIPTIONS("subscriptions: Subscriptions served to remote clients; those that share a stream count once."),

@@ -25,6 +25,7 @@ import io.synod.server.MemberServices;
 import io.synod.server.ResponseLinks;
 import io.synod.simulator.mutant.TestScript;
 import io.synod.testkit.DirectCluster;
+import io.synod.transport.client.AckMode;
 import io.synod.transport.client.AckRuns;
 import io.synod.transport.client.ClientVersions;
 import io.synod.transport.client.MemberStatus;
@@ -185,7 +186,7 @@ public final class LastingOutcomesTest implements ResponseLinks, MemberServices
         assertTold(1L);
 
         expire();
-        service.onKeepAlive(CLIENT, session, 0);
+        service.onKeepAlive(CLIENT, session, 0, AckMode.DIRECT);
         assertTold();
     }
 
@@ -202,7 +203,7 @@ public final class LastingOutcomesTest implements ResponseLinks, MemberServices
         expire();
         failOver();
 
-        service.onKeepAlive(CLIENT, session, 1);
+        service.onKeepAlive(CLIENT, session, 1, AckMode.DIRECT);
 
         assertTold(2L, 3L, -3L);
     }

@@ -71,6 +71,8 @@ final class ClientFormats
         .withBody(ConnectDecoder.TEMPLATE_ID, ConnectDecoder.BLOCK_LENGTH)
         .with(DisconnectDecoder.TEMPLATE_ID, DisconnectDecoder.BLOCK_LENGTH)
         .with(KeepAliveDecoder.TEMPLATE_ID, KeepAliveDecoder.BLOCK_LENGTH)
+        .grownAt(KeepAliveDecoder.TEMPLATE_ID, KeepAliveDecoder.ackModeSinceVersion(),
+            KeepAliveDecoder.ackModeEncodingOffset())
         .with(OpenSessionDecoder.TEMPLATE_ID, OpenSessionDecoder.BLOCK_LENGTH)
         .withBody(AppendDecoder.TEMPLATE_ID, AppendDecoder.BLOCK_LENGTH)
         .with(CloseSessionDecoder.TEMPLATE_ID, CloseSessionDecoder.BLOCK_LENGTH)

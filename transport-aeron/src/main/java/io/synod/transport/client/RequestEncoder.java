@@ -132,11 +132,12 @@ public final class RequestEncoder implements RequestOutbox
     }
 
     @Override
-    public boolean sendKeepAlive(final long sessionId, final long ackedThrough)
+    public boolean sendKeepAlive(final long sessionId, final long ackedThrough, final AckMode ackMode)
     {
         keepAlive.wrap(buffer, ClientHead.BLOCK)
             .sessionId(sessionId)
-            .ackedThrough(ackedThrough);
+            .ackedThrough(ackedThrough)
+            .ackMode(ackMode.ordinal());
         return head.send(KeepAliveEncoder.TEMPLATE_ID, KeepAliveEncoder.BLOCK_LENGTH, keepAlive.limit());
     }
 

@@ -28,7 +28,7 @@ public interface RequestInbox
 
     void onDisconnect(long connectionId);
 
-    void onKeepAlive(long connectionId, long sessionId, long ackedThrough);
+    void onKeepAlive(long connectionId, long sessionId, long ackedThrough, AckMode ackMode);
 
     void onOpenSession(long connectionId, long nonce);
 

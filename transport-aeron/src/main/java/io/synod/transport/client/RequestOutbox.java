@@ -28,9 +28,9 @@ public interface RequestOutbox
 
     /**
      * Keeps the connection alive, and also the session unless {@code sessionId} is 0. {@code ackedThrough} is the
-     * request id up to which the client has received all answers.
+     * request id up to which the client has received all answers. A member of 1.1.0 ignores {@code ackMode}.
      */
-    boolean sendKeepAlive(long sessionId, long ackedThrough);
+    boolean sendKeepAlive(long sessionId, long ackedThrough, AckMode ackMode);
 
     boolean sendOpenSession(long nonce);
 

@@ -157,7 +157,13 @@ final class RequestReader
         {
             return FrameError.REQUEST_ID;
         }
-        inbox.onKeepAlive(connectionId, sessionId, ackedThrough);
+        final AckMode ackMode =
+            PreviousClientSchema.is(frame.version()) ? AckMode.DIRECT : AckMode.of(keepAlive.ackMode());
+        if (ackMode == null)
+        {
+            return FrameError.CODE;
+        }
+        inbox.onKeepAlive(connectionId, sessionId, ackedThrough, ackMode);
         return FrameError.NONE;
     }
 

@@ -58,7 +58,7 @@ class ClientAllocationTest
         return to.requests().sendAppend(request(42, commands[link], 300, 1)) &&
             to.requests().sendAppend(request(43, commands[link], LONG_LENGTH, 1)) &&
             to.requests().sendAppend(request(44, emptyCommands, 2 * Integer.BYTES, 2)) &&
-            to.requests().sendKeepAlive(ClientMessage.SESSION, 41) &&
+            to.requests().sendKeepAlive(ClientMessage.SESSION, 41, AckMode.DIRECT) &&
             to.answers().sendAcks(runs) &&
             to.answers().sendMemberState(state) &&
             to.commands().sendCommands(3, batch, 0, batch.length()) &&

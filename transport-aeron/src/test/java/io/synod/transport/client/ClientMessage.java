@@ -28,6 +28,7 @@ enum ClientMessage
     CONNECT,
     DISCONNECT,
     KEEP_ALIVE,
+    KEEP_ALIVE_FROM_LOG,
     OPEN_SESSION,
     APPEND,
     APPEND_EMPTY,
@@ -119,13 +120,18 @@ enum ClientMessage
 
     private static final byte[] BYTES = { 0, 0, 'h', 'e', 'l', 'l', 'o' };
 
+    private AckMode ackMode()
+    {
+        return this == KEEP_ALIVE ? AckMode.DIRECT : AckMode.FROM_LOG;
+    }
+
     boolean send(final Outboxes to)
     {
         return switch (this)
         {
             case CONNECT -> to.requests().sendConnect(11, 12, CHANNEL);
             case DISCONNECT -> to.requests().sendDisconnect();
-            case KEEP_ALIVE -> to.requests().sendKeepAlive(SESSION, 41);
+            case KEEP_ALIVE, KEEP_ALIVE_FROM_LOG -> to.requests().sendKeepAlive(SESSION, 41, ackMode());
             case OPEN_SESSION -> to.requests().sendOpenSession(NONCE);
             case APPEND -> to.requests().sendAppend(AppendRequest.of(SESSION, 42, Arrays.copyOfRange(BYTES, 2, 7)));
             case APPEND_EMPTY -> to.requests().sendAppend(AppendRequest.of(SESSION, 43, new byte[0]));

@@ -194,10 +194,10 @@ class ClientRefusalTest
     private static List<Case> requests()
     {
         return List.of(
-            request(FrameError.SESSION, "keeps alive below none", to -> to.sendKeepAlive(-1, 0)),
+            request(FrameError.SESSION, "keeps alive below none", to -> to.sendKeepAlive(-1, 0, AckMode.DIRECT)),
             request(FrameError.SESSION, "appends without", to -> to.sendAppend(emptyCommand(0, 1))),
             request(FrameError.SESSION, "closes none", to -> to.sendCloseSession(0)),
-            request(FrameError.REQUEST_ID, "acked below none", to -> to.sendKeepAlive(SESSION, -1)),
+            request(FrameError.REQUEST_ID, "acked below none", to -> to.sendKeepAlive(SESSION, -1, AckMode.DIRECT)),
             request(FrameError.REQUEST_ID, "appends none", to -> to.sendAppend(emptyCommand(SESSION, 0))),
             request(FrameError.REQUEST_ID, "appends past the last", to -> to.sendAppend(emptyCommand(SESSION, ABOVE))),
             withInt(FrameError.MALFORMED_BODY, "a command longer than its batch", ClientMessage.APPEND_BATCH, 73, 4),
@@ -211,6 +211,7 @@ class ClientRefusalTest
                 to -> to.sendAskBackup(BackupKind.COPY, 1, -1, 1 << 20)),
             request(FrameError.RANGE, "a backup that never ends",
                 to -> to.sendAskBackup(BackupKind.COPY, 1, 1, (1 << 16) - 1)),
+            withInt(FrameError.CODE, "acknowledgements in no known mode", ClientMessage.KEEP_ALIVE, 56, 4),
             withInt(FrameError.CODE, "a backup of no known kind", ClientMessage.ASK_BACKUP, 64, 4),
             request(FrameError.RANGE, "starts at a sequence and a time", to -> to.sendSaveStart(1, "a", 1, 1)),
             withLong(FrameError.SEQUENCE, "a rejection among acknowledgements", ClientMessage.ACKS, 64, 1L << 61),

@@ -88,11 +88,13 @@ final class RangeInboxes implements Inboxes
     }
 
     @Override
-    public void onKeepAlive(final long connectionId, final long sessionId, final long ackedThrough)
+    public void onKeepAlive(
+        final long connectionId, final long sessionId, final long ackedThrough, final AckMode ackMode)
     {
         from(connectionId);
         isIdOrNone(sessionId);
         isIdOrNone(ackedThrough);
+        that(ackMode != null);
     }
 
     @Override

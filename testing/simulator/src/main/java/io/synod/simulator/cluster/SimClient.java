@@ -13,7 +13,6 @@ import io.synod.AckHandler;
 import io.synod.Acknowledged;
 import io.synod.Appender;
 import io.synod.client.ClientCore;
-import io.synod.client.Members;
 import io.synod.simulator.check.Violation;
 import io.synod.simulator.plan.SimRandom;
 
@@ -65,7 +64,7 @@ public final class SimClient extends SimPolled implements AckHandler
         final int windowBytes = maxLength > MAX_SHORT_LENGTH || requests > WINDOW_REQUESTS ?
             BitUtil.findNextPositivePowerOfTwo(requests * maxLength) : random.pick(64, 256);
         core = new ClientCore(
-            links, clients.times(), Members.NOBODY, requests, windowBytes, maxLength, random.nextLong());
+            links, clients.times(), links.drawOwnMember(random), requests, windowBytes, maxLength, random.nextLong());
         core.wantSession();
         links.deliverRepliesTo(core);
         sessionBefore = 0;
@@ -113,6 +112,7 @@ public final class SimClient extends SimPolled implements AckHandler
             {
                 offer();
             }
+            links.afterOffers(core);
         }
         if (!isDone && random.chance(core.inFlight() == 0 ? 0.02 : 0.001))
         {

@@ -68,8 +68,9 @@ public final class SimClients
     {
         final long keepAliveNs = options.clients().sessionTimeoutNs() / 6;
         final long heartbeatNs = options.timing().heartbeatIntervalNs();
+        final long retryNs = options.timing().leaderTimeoutNs() / 2;
         return new ClientTimes(
-            heartbeatNs / 2, keepAliveNs, 2 * keepAliveNs + 4 * heartbeatNs, options.timing().leaderTimeoutNs() / 2);
+            heartbeatNs / 2, keepAliveNs, 2 * keepAliveNs + 4 * heartbeatNs, retryNs, 3 * retryNs / 4);
     }
 
     public SimLinks newLinks(final SimRandom random)

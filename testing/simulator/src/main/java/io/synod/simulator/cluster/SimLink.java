@@ -49,6 +49,9 @@ public final class SimLink extends SimPart
     private final List<SimStream> streams;
     /** Whether acknowledgements of commands are lost, while all else arrives. */
     public boolean isDeaf;
+    /** Whether the client is inside the member, so that frames take no time. */
+    boolean isLocal;
+    boolean hasMemberCrashed;
     private boolean isClientThere = true;
     private boolean isCalm;
     private boolean isCut;
@@ -135,7 +138,7 @@ public final class SimLink extends SimPart
 
     private long send(final SimStream stream, final byte[] bytes)
     {
-        final long arrivesNs = stream.send(bytes, events.nowNs() + delayNs());
+        final long arrivesNs = stream.send(bytes, events.nowNs() + (isLocal ? 0 : delayNs()));
         if (random.chance(options.clients().spoilt()))
         {
             stream.corrupt(random);
@@ -225,6 +228,7 @@ public final class SimLink extends SimPart
     /** Called when the member crashes. A prefix of the frames that it sent may still arrive. */
     void onMemberCrash()
     {
+        hasMemberCrashed = true;
         isConnected = false;
         requests.lose(0);
         answers.lose(random.between(0, answers.size()));

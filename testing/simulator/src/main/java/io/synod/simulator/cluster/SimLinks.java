@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
+import io.synod.client.ClientCore;
 import io.synod.client.MemberLinks;
 import io.synod.client.Members;
 import io.synod.simulator.plan.SimRandom;
@@ -36,6 +37,7 @@ public final class SimLinks implements MemberLinks
     private final List<RequestOutbox> outboxes = new ArrayList<>();
     private ReplyAdapter replies;
     private CommandsAdapter commands;
+    private int ownMemberId = Members.NOBODY;
 
     SimLinks(final SimClients clients, final SimRandom random, final long connectionId)
     {
@@ -52,6 +54,34 @@ public final class SimLinks implements MemberLinks
             links.add(link);
             outboxes.add(new RequestEncoder(identity, i, connectionId, link::sendRequest));
         }
+    }
+
+    /**
+     * Puts every second client inside a random member, and returns that member or {@link Members#NOBODY}. Such a client
+     * has a fast link to its member, and dies with it.
+     */
+    public int drawOwnMember(final SimRandom random)
+    {
+        if (random.chance(0.5))
+        {
+            ownMemberId = random.between(0, memberIds.length - 1);
+            links.get(ownMemberId).isLocal = true;
+        }
+        return ownMemberId;
+    }
+
+    /** A client inside a member works right after its offers, and so times them although its polls are rare. */
+    public void afterOffers(final ClientCore core)
+    {
+        if (ownMemberId != Members.NOBODY)
+        {
+            core.work();
+        }
+    }
+
+    boolean hasOwnMemberCrashed()
+    {
+        return ownMemberId != Members.NOBODY && links.get(ownMemberId).hasMemberCrashed;
     }
 
     @Override
@@ -120,7 +150,11 @@ public final class SimLinks implements MemberLinks
 
     public void pollReplies()
     {
-        links.forEach(link -> link.pollReplies(replies));
+        // The responses of the client's own member come first, because they have had the shortest way.
+        for (int i = 0; i < links.size(); i++)
+        {
+            links.get((Math.max(0, ownMemberId) + i) % links.size()).pollReplies(replies);
+        }
     }
 
     public void pollCommands()

@@ -38,6 +38,10 @@ public abstract class SimPolled extends SimPart implements SimParticipant
     {
         if (events.nowNs() >= pausedUntilNs)
         {
+            if (links != null && links.hasOwnMemberCrashed())
+            {
+                crash();
+            }
             poll(clock.localNs());
         }
     }

@@ -14,7 +14,6 @@ import io.synod.Acknowledged;
 import io.synod.Appender;
 import io.synod.ProducerOptions;
 import io.synod.client.ClientCore;
-import io.synod.client.Members;
 import io.synod.client.ProducerCore;
 import io.synod.failure.Reason;
 import io.synod.protocol.CommandList;
@@ -85,7 +84,7 @@ public final class SimProducer extends SimPolled implements AckHandler
     private void connect()
     {
         links = clients.newLinks(random);
-        core = new ClientCore(links, clients.times(), Members.NOBODY, WINDOW_REQUESTS, WINDOW_BYTES,
+        core = new ClientCore(links, clients.times(), links.drawOwnMember(random), WINDOW_REQUESTS, WINDOW_BYTES,
             options.limits().maxCommandLength(), random.nextLong());
         if (producer == null)
         {
@@ -138,6 +137,7 @@ public final class SimProducer extends SimPolled implements AckHandler
         else if (core.sessionId() != 0 && pending.size() < 2 * options.clients().window())
         {
             offer();
+            links.afterOffers(core);
         }
     }
 

@@ -14,7 +14,6 @@ import io.synod.Acknowledged;
 import io.synod.Append;
 import io.synod.Appender;
 import io.synod.client.ClientCore;
-import io.synod.client.Members;
 import io.synod.client.TaggedCommands;
 import io.synod.simulator.check.ConditionChecker;
 import io.synod.simulator.check.Violation;
@@ -58,7 +57,7 @@ public final class SimPublisher extends SimPolled implements AckHandler
     {
         pending.clear();
         links = clients.newLinks(random);
-        core = new ClientCore(links, clients.times(), Members.NOBODY, MAX_REQUESTS, MAX_BYTES,
+        core = new ClientCore(links, clients.times(), links.drawOwnMember(random), MAX_REQUESTS, MAX_BYTES,
             options.limits().maxCommandLength(), random.nextLong());
         core.wantSession();
         links.deliverRepliesTo(core);
@@ -75,6 +74,7 @@ public final class SimPublisher extends SimPolled implements AckHandler
             offer();
         }
         core.flush();
+        links.afterOffers(core);
     }
 
     private void offer()
