@@ -10,8 +10,8 @@ import org.agrona.DirectBuffer;
  * stored, and continues with the others in a new session.
  * <p>
  * An appender is not thread-safe: use it from one thread at a time. For the lowest latency, call {@link #poll} often.
- * While it is not polled, a background thread keeps its session open and sends its commands, and the next poll reports
- * their outcomes. An appender ignores interrupts, and leaves the thread's interrupt status set.
+ * The client's I/O thread keeps its session open and sends its commands even while it is not polled, and the next poll
+ * reports their outcomes. An appender ignores interrupts, and leaves the thread's interrupt status set.
  */
 public interface Appender extends AutoCloseable
 {
@@ -66,7 +66,7 @@ public interface Appender extends AutoCloseable
     long UNKNOWN = -6;
 
     /**
-     * Offers a command. It is sent no later than the next {@link #poll}, batched with other pending commands.
+     * Offers a command. It is sent soon, batched with other pending commands. A {@link #poll} ends the batch.
      *
      * @param buffer contains the command, which is copied before the call returns.
      * @param offset where the command starts in the buffer.
@@ -100,7 +100,7 @@ public interface Appender extends AutoCloseable
     long offerUnlessAnyAfter(long sequence, CharSequence subject, DirectBuffer buffer, int offset, int length);
 
     /**
-     * Does the appender's work: finds the leader, sends commands and receives responses.
+     * Reports the outcomes that have arrived, and has the offered commands sent at once.
      *
      * @param handler receives the outcomes of requests.
      * @return 0 if there was no work, in which case the caller may idle.

@@ -384,8 +384,8 @@ public interface OrderedLog extends AutoCloseable
      * {@link CompletableFuture#thenApply}, because the I/O thread wakes a waiting caller directly.
      *
      * @param command the command, which is copied.
-     * @param next    receives the result and null, or null and the failure. It may run on the shared I/O thread, so it
-     *                must be quick and must not block.
+     * @param next    receives the result and null, or null and the failure. It runs on the thread that waits for the
+     *                future, or else on the shared callback thread, so it must be quick and must not block.
      * @param <T>     the type of the transformed result.
      * @return a future that completes like the stage that {@code next} returns, or fails with what {@code next} throws.
      * @throws InterruptedException if this thread is interrupted while it waits for capacity.

@@ -4,15 +4,15 @@ package io.synod;
 import org.agrona.DirectBuffer;
 
 /**
- * Runs queries like {@link OrderedLog#query}, but without futures or extra threads. Queries have no side effects, so
- * they are retried after any failure until there is a result.
+ * Runs queries like {@link OrderedLog#query}, but without futures. Queries have no side effects, so they are retried
+ * after any failure until there is a result.
  * <p>
- * A querier is not thread-safe. Use it from one thread and call {@link #poll} often, because all work happens there.
+ * A querier is not thread-safe. Use it from one thread, and call {@link #poll} for the results.
  */
 public interface Querier extends AutoCloseable
 {
     /**
-     * Submits a query, which is sent at the next {@link #poll}.
+     * Submits a query.
      *
      * @param query       contains the query, which is copied before the call returns.
      * @param offset      where the query starts in the buffer.
@@ -25,7 +25,7 @@ public interface Querier extends AutoCloseable
     long ask(DirectBuffer query, int offset, int length, Consistency consistency);
 
     /**
-     * Does the querier's work: finds the members, sends queries and receives results.
+     * Reports the results that have arrived.
      *
      * @param handler receives the results.
      * @return 0 if there was no work, in which case the caller may idle.

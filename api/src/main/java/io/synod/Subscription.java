@@ -69,8 +69,8 @@ public interface Subscription extends AutoCloseable
     /**
      * Sleeps until one of several subscriptions may have a command. Poll all of them afterwards, on the same thread.
      * This method can return early: when a subscription has timed work to do, on an interrupt, or after {@link
-     * LockSupport#unpark}. Some subscriptions cannot wake the thread, such as named subscriptions and subscriptions to
-     * the main log. If the list contains one, the wait is at most a millisecond.
+     * LockSupport#unpark}. Some subscriptions cannot wake the thread, such as named subscriptions and a node's
+     * subscriptions to the main log. If the list contains one, the wait is at most a millisecond.
      *
      * @param timeout the longest wait.
      */

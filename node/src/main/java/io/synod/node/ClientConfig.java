@@ -29,7 +29,7 @@ import io.synod.transport.keys.Party;
  * @param times            the client's intervals and timeouts.
  * @param maxCommandLength the command size limit in bytes, used until the leader's limit is known.
  * @param transport        sockets, buffers and the media driver.
- * @param hasIoThread      false if the application runs the client in its polls.
+ * @param ioThread         false if the application runs the client in its polls.
  * @hidden
  */
 @SuppressWarnings({"InvalidBlockTag", "exports"})
@@ -41,7 +41,7 @@ public record ClientConfig(
     ClientTimes times,
     int maxCommandLength,
     TransportConfig transport,
-    boolean hasIoThread)
+    boolean ioThread)
 {
     /** The default of the option {@code clusterName}. */
     public static final String DEFAULT_CLUSTER_NAME = "synod";
@@ -80,24 +80,24 @@ public record ClientConfig(
 
     public ClientConfig withResponseHost(final String newResponseHost)
     {
-        return new ClientConfig(members, clusterName, newResponseHost, times, maxCommandLength, transport, hasIoThread);
+        return new ClientConfig(members, clusterName, newResponseHost, times, maxCommandLength, transport, ioThread);
     }
 
     public ClientConfig withTransport(final TransportConfig newTransport)
     {
-        return new ClientConfig(members, clusterName, responseHost, times, maxCommandLength, newTransport, hasIoThread);
+        return new ClientConfig(members, clusterName, responseHost, times, maxCommandLength, newTransport, ioThread);
     }
 
     ClientConfig withMembers(final MemberAddresses newMembers)
     {
-        return new ClientConfig(newMembers, clusterName, responseHost, times, maxCommandLength, transport, hasIoThread);
+        return new ClientConfig(newMembers, clusterName, responseHost, times, maxCommandLength, transport, ioThread);
     }
 
     ClientLoop newLoop()
     {
         final AeronTransport aeron = AeronTransport.ofClient(transport, responseHost);
         return new ClientLoop(LoopEnvironment.system(() -> null), aeron, members, clientIdentity(), times,
-            loop -> hasIoThread ? new LoopThread(loop, aeron::sockets, null) : new CallerHost(loop));
+            loop -> ioThread ? new LoopThread(loop, aeron::sockets, null) : new CallerHost(loop));
     }
 
     /** Creates a loop that runs on its callers, and keeps to these members. The caller must close it. */

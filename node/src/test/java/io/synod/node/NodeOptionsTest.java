@@ -75,6 +75,7 @@ final class NodeOptionsTest
         Map.entry("maxConnections", "99"),
         Map.entry("idleMode", "yield"),
         Map.entry("responseHost", "127.0.0.2"),
+        Map.entry("ioThread", "false"),
         Map.entry("maxCommandLength", "12345"),
         Map.entry("times.connectInterval", "51ms"),
         Map.entry("times.keepAliveInterval", "201ms"),
@@ -134,6 +135,8 @@ final class NodeOptionsTest
     {
         final List<String> names = new ArrayList<>();
         collect(ClientConfig.class, "", names);
+        // It is derived from the keep-alive interval.
+        names.remove("times.ownAckTimeout");
         for (final String name : names)
         {
             final Properties properties = new Properties();

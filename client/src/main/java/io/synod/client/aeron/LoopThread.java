@@ -10,6 +10,7 @@ import org.agrona.concurrent.IdleStrategy;
 import io.synod.client.loop.ClientLoop;
 import io.synod.client.loop.LoopHost;
 import io.synod.support.Daemon;
+import io.synod.support.Uncaught;
 import io.synod.transport.aeron.NapIdleStrategy;
 import io.synod.transport.aeron.Sleeper;
 
@@ -97,6 +98,12 @@ public final class LoopThread implements LoopHost
             catch (final OutOfMemoryError ex)
             {
                 LockSupport.parkNanos(this, MAX_NAP_NS);
+            }
+            catch (final RuntimeException ex)
+            {
+                // The selector has failed. Every request would wait forever if this thread ended.
+                Uncaught.report(ex);
+                LockSupport.parkNanos(this, REST_NS);
             }
         }
     }

@@ -65,10 +65,10 @@ final class ClientContext implements AppendFuture.Owner
         active.forEach(client -> client.close(fault));
     }
 
-    /** False on the loop, and on an event loop that runs the callbacks, because requests need these threads. */
+    /** False on the loop, in a continuation, and on an event loop that runs callbacks: requests need these. */
     boolean canWait()
     {
-        return !loop.isInside() && (!callbacks.isInside() || CallbackThreads.isCurrent());
+        return !loop.isInside() && !Continuation.isRunning() && (!callbacks.isInside() || CallbackThreads.isCurrent());
     }
 
     /** Called with 1 before any thread waits for a request to be sent or answered, and with -1 afterwards. */

@@ -17,6 +17,8 @@ import io.synod.spi.CommandTracker;
  */
 final class Continuation<T> implements Callbacks.Due
 {
+    private static final ThreadLocal<Boolean> IS_RUNNING = ThreadLocal.withInitial(() -> false);
+
     private final AppendFuture<T> future;
     private final Outcome<T> outcome;
     private final byte[] answer;
@@ -54,15 +56,27 @@ final class Continuation<T> implements Callbacks.Due
         }
     }
 
+    /** Whether the caller is such a function. It must not wait for capacity, because its own request holds some. */
+    static boolean isRunning()
+    {
+        return IS_RUNNING.get();
+    }
+
     private CompletionStage<T> apply()
     {
+        final Boolean wasRunning = IS_RUNNING.get();
         try
         {
+            IS_RUNNING.set(true);
             return Objects.requireNonNull(outcome.next().apply(answer, failure), "next must not return null");
         }
         catch (final Throwable ex)
         {
             return CompletableFuture.failedFuture(ex);
+        }
+        finally
+        {
+            IS_RUNNING.set(wasRunning);
         }
     }
 

@@ -107,7 +107,7 @@ public final class ClientLoop
         }
         catch (final Throwable ex)
         {
-            loseChannels();
+            loseChannels(ex);
         }
         stepping = null;
         return workCount;
@@ -131,7 +131,7 @@ public final class ClientLoop
         }
         catch (final Throwable ex)
         {
-            loseChannels();
+            loseChannels(ex);
         }
         schedule.expireBusy(nowNs);
         workCount += schedule.visitReady(visitor);
@@ -279,7 +279,7 @@ public final class ClientLoop
             directory.isCheckDue() ? directory.changedAddresses(id -> channels.link(id).isConnected()) : null;
         if (moved != null)
         {
-            loseChannels();
+            loseChannels(null);
             directory.use(moved);
             return 1;
         }
@@ -299,7 +299,7 @@ public final class ClientLoop
     }
 
     /** Every connection sees its links go down before they are reopened, and so connects again. */
-    private void loseChannels()
+    private void loseChannels(final Throwable cause)
     {
         try
         {
@@ -307,6 +307,7 @@ public final class ClientLoop
             channels.lose();
             connections.markAllReady();
             schedule.visitReady(visitor);
+            diagnosis.onLoss(cause, nowNs);
         }
         catch (final OutOfMemoryError ex)
         {

@@ -79,6 +79,7 @@ public final class RemoteSubscription extends CommandSource
 
     private int deliver(final int limit)
     {
+        final boolean wasNeglected = task.isNeglected();
         int delivered = 0;
         isPaused = false;
         try
@@ -87,6 +88,11 @@ public final class RemoteSubscription extends CommandSource
             for (; delivered < limit && !isPaused && ring.hasNext(); ring.next())
             {
                 delivered += take(ring.buffer(), ring.offset());
+            }
+            if (wasNeglected && !ring.hasNext())
+            {
+                // The next poll may be far off too, and would fall behind if it got no more than this one.
+                task.readFurtherAhead();
             }
             return delivered;
         }

@@ -11,6 +11,7 @@ import io.synod.SynodException;
 import io.synod.client.Members;
 import io.synod.client.SubscriberCore;
 import io.synod.protocol.MemberSet;
+import io.synod.support.QueueMemory;
 import io.synod.support.SubjectBuffer;
 import io.synod.support.SubjectFilter;
 
@@ -34,8 +35,9 @@ final class SubscriberTask extends HandleTask
     static final int MARK_OFFSET = 16;
     static final int BYTES_OFFSET = 24;
 
-    /** The ring is full at this size, and stays so until half of it is free. */
-    private static final int MAX_BYTES = 480 << 10;
+    private static final int USUAL_BYTES = 480 << 10;
+    /** An application that leaves a full ring alone for this long polls rarely. */
+    private static final long RARE_NS = TimeUnit.MILLISECONDS.toNanos(50);
     /** For this long after a command, the transport's timers must be on time, so that losses are repaired quickly. */
     private static final long BUSY_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
@@ -51,7 +53,10 @@ final class SubscriberTask extends HandleTask
 
     private final SubjectFilter filter;
     private volatile WaitWatch waits;
+    /** The ring is full at this size, and stays so until half of it is free. */
+    private volatile long maxBytes = USUAL_BYTES;
     private volatile boolean isFull;
+    private volatile long fullSinceNs;
     private SubscriberCore core;
     /** The sequence after the last record. */
     private long nextSequence;
@@ -98,7 +103,23 @@ final class SubscriberTask extends HandleTask
     /** Whether the ring was full, and has enough space again. Any thread may call this. */
     boolean canResume()
     {
-        return isFull && commands.publishedBytes() <= MAX_BYTES / 2;
+        return isFull && commands.publishedBytes() <= maxBytes / 2;
+    }
+
+    /** Whether the ring has been full for a while. Any thread may call this. */
+    boolean isNeglected()
+    {
+        return isFull && loop.nanoTime() - fullSinceNs >= RARE_NS;
+    }
+
+    /** Lets the core read further ahead. Only the application's poll may call this. */
+    void readFurtherAhead()
+    {
+        final long doubled = 2 * maxBytes;
+        if (doubled <= Math.min(16 * USUAL_BYTES, QueueMemory.bytes() / 4))
+        {
+            maxBytes = doubled;
+        }
     }
 
     private void onCommand(
@@ -132,12 +153,13 @@ final class SubscriberTask extends HandleTask
 
     private void checkSpace()
     {
-        if (commands.waitingBytes() >= MAX_BYTES)
+        if (commands.waitingBytes() >= maxBytes)
         {
             // Publish first, because canResume judges by what is published.
             publishIdentity();
             commands.publish();
             hasNews = true;
+            fullSinceNs = loop.nowNs;
             isFull = true;
             core.pause();
             loop.schedule.markReady(this);

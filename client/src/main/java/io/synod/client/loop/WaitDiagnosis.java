@@ -7,6 +7,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 
+import org.agrona.concurrent.AgentTerminationException;
+
+import io.synod.failure.Reason;
 import io.synod.transport.aeron.MemberAddresses;
 
 /**
@@ -84,11 +87,27 @@ final class WaitDiagnosis
         isProbing = false;
     }
 
+    /** Logs why the channels are reopened, unless that is routine: a long pause, or a change of addresses. */
+    synchronized void onLoss(final Throwable failure, final long nowNs)
+    {
+        if (failure != null && !(failure instanceof AgentTerminationException) &&
+            claimWarning(new WaitCause(Reason.FAULTED, failure.getClass().getName()), nowNs))
+        {
+            environment.background().execute(() -> System.getLogger("io.synod")
+                .log(Level.WARNING, "the client's transport has failed, and is opened again", failure));
+        }
+    }
+
+    private boolean claimWarning(final WaitCause cause, final long nowNs)
+    {
+        warnedNs.values().removeIf(lastNs -> nowNs - lastNs >= WARNING_INTERVAL_NS);
+        return warnedNs.putIfAbsent(cause, nowNs) == null;
+    }
+
     /** Logs a wait, unless one with the same cause was logged recently. */
     synchronized void warn(final String who, final long waitedNs, final WaitCause cause, final long nowNs)
     {
-        warnedNs.values().removeIf(lastNs -> nowNs - lastNs >= WARNING_INTERVAL_NS);
-        if (warnedNs.putIfAbsent(cause, nowNs) == null)
+        if (claimWarning(cause, nowNs))
         {
             environment.background().execute( () -> System.getLogger("io.synod").log(Level.WARNING, who +
                 " has waited for " + TimeUnit.NANOSECONDS.toSeconds(waitedNs) + " s, and is still waiting: " +

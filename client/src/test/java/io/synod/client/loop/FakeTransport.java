@@ -22,6 +22,8 @@ public final class FakeTransport implements ClientTransport, MemberChannels
     int opened;
     int closed;
     boolean isLost;
+    /** Whether the links are up. They then take every frame. */
+    boolean isConnected;
 
     /** Returns a loop that runs in its callers' polls and waits, at the time {@link #nowNs}. */
     public ClientLoop newLoop()
@@ -63,7 +65,7 @@ public final class FakeTransport implements ClientTransport, MemberChannels
     @Override
     public LinkSink link(final int memberId)
     {
-        return (head, headLength, body, offset, length) -> false;
+        return (head, headLength, body, offset, length) -> isConnected;
     }
 
     @Override
@@ -81,7 +83,7 @@ public final class FakeTransport implements ClientTransport, MemberChannels
     @Override
     public int maxWholeLength(final int memberId)
     {
-        return 0;
+        return isConnected ? maxCommandLength() : 0;
     }
 
     @Override
