@@ -18,6 +18,10 @@ import io.synod.annotation.Internal;
 public final class Syncer
 {
     private static final long NOT_SHARED = Long.MAX_VALUE;
+    private static final Runnable NO_WAKE_UP = () ->
+    {
+        // The caller is the writer, or wakes it itself.
+    };
 
     final SyncLoad load;
     private final Segments files;
@@ -74,14 +78,33 @@ public final class Syncer
      */
     public int doWork(final long nowNs)
     {
+        return doWork(nowNs, NO_WAKE_UP);
+    }
+
+    /**
+     * Like {@link #doWork(long)}, and wakes the writer after each kind of work. A vote then waits only for the fsync,
+     * not for the mark and the preallocation.
+     */
+    public int doWork(final long nowNs, final Runnable wakeWriter)
+    {
         if (!isBusy.compareAndSet(false, true))
         {
             return 0;
         }
         try
         {
-            final boolean wasForced = !tryShare() && force();
-            return makeSegment(nowNs) + (wasForced ? 1 : 0);
+            final boolean wasForced = !tryShare() && forceUnmarked();
+            if (wasForced)
+            {
+                wakeWriter.run();
+            }
+            storeMark();
+            final int segmentWork = makeSegment(nowNs);
+            if (segmentWork > 0)
+            {
+                wakeWriter.run();
+            }
+            return segmentWork + (wasForced ? 1 : 0);
         }
         finally
         {

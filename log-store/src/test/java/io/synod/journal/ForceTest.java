@@ -134,6 +134,30 @@ final class ForceTest
     }
 
     @Test
+    void wakesTheWriterAsSoonAsItsRecordsAreDurable()
+    {
+        final BlockStorage storage = new BlockStorage();
+        final MappedJournal journal = Journals.open(storage);
+        Journals.settle(journal);
+        final long marked = markedPosition(storage);
+        Journals.append(journal, Journals.entry(1, BALLOT, 100));
+        final List<Long> atWakeUp = new ArrayList<>();
+
+        journal.syncer().doWork(0, () -> atWakeUp.addAll(List.of(journal.durablePosition(), markedPosition(storage))));
+
+        assertEquals(List.of(journal.tailPosition(), marked), atWakeUp);
+        assertEquals(journal.tailPosition(), markedPosition(storage));
+    }
+
+    private static long markedPosition(final BlockStorage storage)
+    {
+        try (Mark mark = Mark.open(storage))
+        {
+            return mark.durablePosition();
+        }
+    }
+
+    @Test
     void theWritersThreadForcesNothingAfterAFailure()
     {
         final BlockStorage storage = new BlockStorage();

@@ -38,11 +38,7 @@ public final class SyncerAgent implements Agent
     @Override
     public int doWork()
     {
-        final int workCount = syncer.doWork(clock.nanoTime());
-        if (workCount > 0)
-        {
-            onForced.run();
-        }
+        final int workCount = syncer.doWork(clock.nanoTime(), onForced);
         if (syncer.isOutOfSpace() ?
             reportedAlarm == null || !Objects.equals(syncer.refusal(), reportedRefusal) : reportedAlarm != null)
         {
