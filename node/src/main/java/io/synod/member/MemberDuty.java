@@ -167,6 +167,10 @@ public final class MemberDuty
             journal.syncer().tryMark();
         }
         final boolean isForced = journal.durablePosition() >= journal.tailPosition();
+        if (!isForced && state != null && state.isOverlapping())
+        {
+            forces.onOverlap();
+        }
         hasForced = forces.work(isForced, isIdle, state != null && state.needsVotes());
         return hasForced ? 1 : 0;
     }

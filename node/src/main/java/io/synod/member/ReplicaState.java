@@ -305,6 +305,12 @@ final class ReplicaState
         return replica.role() == Role.LEADER && MemberSet.size(current.voters()) > 1;
     }
 
+    /** Whether this member follows, and has accepted an entry before it has decided the previous one. */
+    boolean isOverlapping()
+    {
+        return replica.role() == Role.FOLLOWER && view.acceptedThrough() - replica.decidedThrough() > 1;
+    }
+
     /** The number of proposed entries that are not yet decided. Meaningful only on a leader. */
     long undecidedSlots()
     {

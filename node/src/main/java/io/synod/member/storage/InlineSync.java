@@ -12,7 +12,8 @@ import org.agrona.concurrent.NanoClock;
  * <p>
  * The syncer thread takes over under load, and for seconds to minutes after a slow fsync, so that a slow disk does not
  * keep delaying heartbeats. A leader that needs other members' votes always leaves the fsync to the syncer: the votes
- * take longer than the leader's fsync, and the replica thread must be free to receive them.
+ * take longer than the leader's fsync, and the replica thread must be free to receive them. So does a follower whose
+ * entries overlap, because its decisions and its own client's commands would wait for the next entry's fsync.
  */
 public final class InlineSync
 {
@@ -21,6 +22,8 @@ public final class InlineSync
     /** After a slow fsync, the syncer takes over for this time * (fsync duration / {@link #SLOW_NS}) squared. */
     static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(2);
     static final long MAX_PAUSE_NS = TimeUnit.MINUTES.toNanos(10);
+    /** How long the syncer takes over after entries have overlapped. With several clients, that soon happens again. */
+    static final long OVERLAP_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long MAX_SLOWNESS = 1000;
 
     private final BooleanSupplier tryForce;
@@ -38,6 +41,18 @@ public final class InlineSync
         this.tryForce = tryForce;
         this.wakeSyncer = wakeSyncer;
         this.clock = clock;
+    }
+
+    /** Called when a follower has more than one undecided entry. */
+    public void onOverlap()
+    {
+        final long nowNs = clock.nanoTime();
+        if (!isPaused || pauseNs - (nowNs - pauseStartNs) < OVERLAP_NS)
+        {
+            isPaused = true;
+            pauseNs = OVERLAP_NS;
+            pauseStartNs = nowNs;
+        }
     }
 
     /**

@@ -71,6 +71,30 @@ final class InlineSyncTest
         assertEquals(0, count);
     }
 
+    @Test
+    void leavesOverlappingEntriesToTheSyncerForAWhile()
+    {
+        forces.onOverlap();
+        nowNs += InlineSync.OVERLAP_NS - 1;
+        assertFalse(forces.work(false, true, false));
+        assertEquals(1, wakes);
+
+        nowNs++;
+        assertTrue(forces.work(false, true, false));
+    }
+
+    @Test
+    void anOverlapDoesNotShortenThePauseForASlowDisk()
+    {
+        forceNs = InlineSync.SLOW_NS;
+        assertTrue(forces.work(false, true, false));
+
+        forces.onOverlap();
+        nowNs += InlineSync.PAUSE_NS - 1;
+
+        assertFalse(forces.work(false, true, false));
+    }
+
     @ParameterizedTest
     @CsvSource({"1, 2", "3, 18", "18, 600", "1000000, 600"})
     void leavesASlowDiskToTheSyncerForAWhile(final long times, final long seconds)
