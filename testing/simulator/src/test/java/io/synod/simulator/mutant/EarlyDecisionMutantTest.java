@@ -9,6 +9,7 @@ import org.junit.jupiter.api.TestFactory;
 
 import io.synod.scripts.EarlyDecisionTest;
 import io.synod.simulator.run.SimRun;
+import io.synod.simulator.run.WrittenVoteRun;
 
 /** Breaks the rules by which followers decide with their leader's vote, and those that keep reads linearizable. */
 @Tag("mutants-core")
@@ -66,12 +67,16 @@ final class EarlyDecisionMutantTest
         Mutant.of("A read waits for a slot that no follower can store", "12.4", READS,
             "leader.streams.isNoneAhead(leader.pipeline, round)", "false"));
 
+    private static final Mutant LATE_VOTE = Mutant.of("With WRITTEN, the vote follows its accept a step later", "4.10",
+        "member/ReplicaState.java", "        replica.closeBatch();\n", "");
+
     @TestFactory
     List<DynamicTest> killsEveryMutant()
     {
         return MutantSuite.of(getClass(),
             MutantGroup.of(SimRun.class, DECISIONS, SEEDS),
             MutantGroup.of(ReadingSeeds.class, READING, SEEDS),
+            MutantGroup.of(WrittenVoteRun.class, List.of(LATE_VOTE), 1),
             MutantGroup.of(EarlyDecisionTest.class, SCRIPTED, 1));
     }
 }
