@@ -97,7 +97,6 @@ final class ReplicaState
             decided -> ports.snapshot(SnapshotSections.newestLog(snapshots.store, 1, decided)),
             RestoreMark.read(config.directory()).nextSlot());
         replica.reads().leases(config.readLeaseNs());
-        replica.announceVotesWhen(member.wiring().level()::isCurrent);
         view = replica.view();
         history = new HistoryWatch(member, replica, identity);
         peerAdapter = history.adapter;
@@ -224,6 +223,10 @@ final class ReplicaState
         readWallClock();
         membership.work(nowNs);
         final int machineWork = machine.work(nowNs);
+        if (member.featureLevel().isCurrent())
+        {
+            replica.enableEarlyDecisions();
+        }
         // At the durability "written", the leader's new entry is durable at once, and its vote joins the accept.
         replica.closeBatch();
         onDurable();

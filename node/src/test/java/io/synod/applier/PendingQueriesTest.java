@@ -172,7 +172,7 @@ final class PendingQueriesTest
     {
         // given
         leader.reads().leases(0);
-        leader.announceVotesWhen(() -> true);
+        leader.enableEarlyDecisions();
         final long slot = leader.tick();
         cluster.step();
         cluster.step();

@@ -44,7 +44,7 @@ public final class RingCluster
             journals[i] = new RingJournal(SLOTS, Integer.highestOneBit(batchLength) * 2 * SLOTS);
             final ReplicaConfig config = ReplicaConfig.defaults(i, membership).withLimits(limits);
             replicas[i] = new Replica(config, journals[i], messages.outbox(i));
-            replicas[i].announceVotesWhen(() -> true);
+            replicas[i].enableEarlyDecisions();
             inboxes[i] = replicas[i].inbox();
         }
         replicas[0].campaign();

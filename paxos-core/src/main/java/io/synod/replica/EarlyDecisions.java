@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.replica;
 
-import java.util.function.BooleanSupplier;
-
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Slot;
@@ -19,7 +17,7 @@ import io.synod.protocol.Slot;
  */
 final class EarlyDecisions extends ReplicaPart
 {
-    private BooleanSupplier isUnderstood = () -> false;
+    private boolean isEnabled;
     /** The latest vote that a leader has announced to this member. */
     private long leaderBallot = Ballot.NONE;
     private long leaderThrough = Slot.NONE;
@@ -29,9 +27,9 @@ final class EarlyDecisions extends ReplicaPart
         super(replica);
     }
 
-    void enableWhen(final BooleanSupplier condition)
+    void enable()
     {
-        isUnderstood = condition;
+        isEnabled = true;
     }
 
     /** Whether this leader may announce its vote to a peer now. */
@@ -55,7 +53,7 @@ final class EarlyDecisions extends ReplicaPart
     private boolean isUsed(final int leader, final int follower)
     {
         return lease.durationNs() == 0 && (links.withoutSpace() & membership.voters()) == MemberSet.EMPTY &&
-            areQuorum(leader, follower) && isUnderstood.getAsBoolean();
+            areQuorum(leader, follower) && isEnabled;
     }
 
     void onLeaderVote(final long ballot, final long through)

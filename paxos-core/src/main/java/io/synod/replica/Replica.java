@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.replica;
 
-import java.util.function.BooleanSupplier;
-
 import org.agrona.DirectBuffer;
 
 import io.synod.annotation.Internal;
@@ -159,12 +157,12 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * Lets this member announce its votes as a leader, so that followers can decide with them, whenever {@code
-     * isUnderstood} is true. That must mean that all members know the message. By default, it announces none.
+     * Lets this member announce its votes as a leader, so that followers can decide with them. Call this once all
+     * members know the message.
      */
-    public void announceVotesWhen(final BooleanSupplier isUnderstood)
+    public void enableEarlyDecisions()
     {
-        early.enableWhen(isUnderstood);
+        early.enable();
     }
 
     /** Whether this member is a follower that decides with its leader's vote, and so no later than the leader. */

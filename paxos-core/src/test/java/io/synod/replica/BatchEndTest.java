@@ -43,7 +43,7 @@ final class BatchEndTest
         "decidedSequence", "sessions", "positions", "snapshots", "reads", "unneededThrough", "ignored", "view",
         "timeNs", "isJournalFull", "roleCause", "onTraffic", "applicationReady", "enableStandingHeartbeats", "restNs",
         "campaignSoon", "treatDemotionsAsRemovals", "timeSettled", "useGraceOf", "awaitedPeers", "pollGap",
-        "substituteFor", "announceVotesWhen", "decidesEarly");
+        "substituteFor", "enableEarlyDecisions", "decidesEarly");
 
     private static final Set<String> OFFERS = Set.of("offer", "offerPacked", "offerRun", "refuse");
 

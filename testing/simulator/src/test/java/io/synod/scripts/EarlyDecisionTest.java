@@ -105,7 +105,7 @@ public final class EarlyDecisionTest
     @Test
     void aLeaderAnnouncesNothingUntilAllMembersKnowTheMessage()
     {
-        lead(THREE, replica -> replica.announceVotesWhen(() -> false));
+        elect(THREE, replica -> {});
 
         assertNothingIsAnnounced();
     }
@@ -297,12 +297,16 @@ public final class EarlyDecisionTest
 
     private void lead(final Membership membership, final Consumer<Replica> setUp)
     {
+        elect(membership, setUp.andThen(Replica::enableEarlyDecisions));
+    }
+
+    private void elect(final Membership membership, final Consumer<Replica> setUp)
+    {
         final int count = Long.bitCount(membership.members());
         cluster = new DirectCluster(
             IntStream.range(0, count).mapToObj(id -> ReplicaConfig.defaults(id, membership)).toList());
         for (int id = 0; id < count; id++)
         {
-            cluster.replica(id).announceVotesWhen(() -> true);
             setUp.accept(cluster.replica(id));
         }
         leader = cluster.replica(0);

@@ -232,7 +232,8 @@ public final class FollowerAcksTest implements MemberLinks, AckHandler
     @Test
     void aMemberThatLearnsOfDecisionsFromTheLeaderDoesNotAcknowledge()
     {
-        hosts.forEach(host -> cluster.replica(host.id).announceVotesWhen(() -> false));
+        // A read lease turns early decisions off.
+        hosts.forEach(host -> cluster.replica(host.id).reads().leases(1));
         connect();
 
         assertEquals(10, countLeadersAcks());
@@ -351,7 +352,7 @@ public final class FollowerAcksTest implements MemberLinks, AckHandler
         Host(final int id)
         {
             this.id = id;
-            cluster.replica(id).announceVotesWhen(() -> true);
+            cluster.replica(id).enableEarlyDecisions();
             outbox = new RequestEncoder(IDENTITY, id, CLIENT, (head, headLength, body, offset, length) ->
                 requests.add(new UnsafeBuffer(SimStream.join(head, headLength, body, offset, length))));
         }

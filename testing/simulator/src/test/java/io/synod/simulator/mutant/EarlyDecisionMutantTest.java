@@ -59,7 +59,7 @@ final class EarlyDecisionMutantTest
         Mutant.of("A leader with a lease announces its vote", "4.10, I18", EARLY, "lease.durationNs() == 0 && ", ""),
         Mutant.of("A new leader announces its vote during an earlier lease", "4.10, I18", EARLY,
             " && !lease.checkWaiting(step.nowNs())", ""),
-        Mutant.of("A vote is announced to the previous release", "4.10", EARLY, " && isUnderstood.getAsBoolean()", ""),
+        Mutant.of("A vote is announced to the previous release", "4.10", EARLY, " && isEnabled", ""),
         Mutant.of("A vote is announced while a voter is full", "4.10", EARLY,
             "(links.withoutSpace() & membership.voters()) == MemberSet.EMPTY &&", ""),
         Mutant.of("A read trusts a restarted follower's decided slot", "12.4, I18", STREAMS,
