@@ -95,7 +95,7 @@ public record ClientConfig(
 
     ClientLoop newLoop()
     {
-        final AeronTransport aeron = AeronTransport.ofClient(transport, responseHost);
+        final AeronTransport aeron = new AeronTransport(transport, responseHost);
         return new ClientLoop(LoopEnvironment.system(() -> null), aeron, members, clientIdentity(), times,
             loop -> ioThread ? new LoopThread(loop, aeron::sockets, null) : new CallerHost(loop));
     }

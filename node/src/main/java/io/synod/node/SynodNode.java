@@ -18,15 +18,10 @@ import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.annotation.Internal;
 import io.synod.catalog.Catalog;
-import io.synod.client.ClientTimes;
-import io.synod.client.aeron.AeronTransport;
-import io.synod.client.aeron.LoopThread;
 import io.synod.client.catalog.Site;
 import io.synod.client.futures.Callbacks;
 import io.synod.client.logs.LogConnector;
 import io.synod.client.logs.SubscriptionNames;
-import io.synod.client.loop.ClientLoop;
-import io.synod.client.loop.LoopEnvironment;
 import io.synod.failure.Reason;
 import io.synod.handle.Closing;
 import io.synod.http.MemberPages;
@@ -48,9 +43,7 @@ import io.synod.spi.LocalReplica;
 import io.synod.support.SubjectFilter;
 import io.synod.transport.FieldRules;
 import io.synod.transport.aeron.ListenAddress;
-import io.synod.transport.aeron.Sleeper;
 import io.synod.transport.aeron.TransportConfig;
-import io.synod.transport.aeron.TransportDriver;
 import io.synod.transport.keys.Party;
 
 /**
@@ -97,14 +90,7 @@ public final class SynodNode extends MainLog
     {
         final LogConnector.Owner owner = new LogConnector.Owner("the node of member " + setup.memberId(), Party.MEMBER,
             setup.transport().hasCredentials(), setup.memberId(), setup.limits().maxCommandLength());
-        final TransportDriver driver = process.driver();
-        final Sleeper sleeper = driver.localClients() == null ? null : driver.localClients().add();
-        final IdleMode idle = setup.get(NodeOptions.IDLE_MODE);
-        return new LogConnector(owner, new ClientLoop(LoopEnvironment.system(process::fault),
-            AeronTransport.ofNode(driver, setup.transport(), setup.listenAddress()), setup.members(),
-            setup.clientIdentity(), ClientTimes.defaults(),
-            loop -> new LoopThread(loop, () -> sleeper, idle == IdleMode.BACKOFF ? null : idle.newStrategy())),
-            Callbacks.onThreads());
+        return new LogConnector(owner, process.client(), Callbacks.onThreads());
     }
 
     /**

@@ -1,11 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.process;
 
+import java.util.concurrent.CompletableFuture;
+
 import org.agrona.CloseHelper;
 
+import io.synod.client.aeron.AeronChannels;
+import io.synod.client.loop.ClientTransport;
+import io.synod.client.loop.MemberChannels;
 import io.synod.member.config.MemberConfig;
 import io.synod.transport.aeron.ClientIngress;
+import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.aeron.PeerChannels;
+import io.synod.transport.aeron.TransportConfig;
 import io.synod.transport.aeron.TransportDriver;
 
 /** A node's streams on its media driver. Closing this leaves the driver open. */
@@ -25,6 +32,25 @@ record AeronTransport(TransportDriver driver, PeerChannels peers, ClientIngress 
             CloseHelper.quietClose(peers);
             throw ex;
         }
+    }
+
+    /** Returns the transport from the node's own client to the other members, on this Aeron client. */
+    ClientTransport toOtherMembers(final TransportConfig config)
+    {
+        return new ClientTransport()
+        {
+            @Override
+            public CompletableFuture<MemberChannels> open(final MemberAddresses members)
+            {
+                return CompletableFuture.completedFuture(new AeronChannels(clients.openOwnClient(members), driver));
+            }
+
+            @Override
+            public int maxCommandLength()
+            {
+                return AeronChannels.maxCommandLength(config);
+            }
+        };
     }
 
     @Override

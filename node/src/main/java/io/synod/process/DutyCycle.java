@@ -11,6 +11,7 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
+import io.synod.client.loop.ClientLoop;
 import io.synod.clock.ClusterClock;
 import io.synod.logs.ReplicaRouter;
 import io.synod.member.MemberDuty;
@@ -24,7 +25,8 @@ import io.synod.transport.aeron.PeerLinks;
 
 /**
  * The replica thread's loop. Each step receives, passes the frames from peers and clients to their logs, runs the
- * replicas, and sends what they have offered.
+ * replicas, and sends what they have offered. The node's own client runs before and after the replicas. So its command
+ * reaches the journal and the network in one step, and its future completes in the step that learns the decision.
  */
 public final class DutyCycle implements Agent
 {
@@ -55,6 +57,8 @@ public final class DutyCycle implements Agent
     private final String name;
     private final AtomicLong steps = new AtomicLong();
     private volatile Path threadPath;
+    /** Null if the node has no client. */
+    private ClientLoop client;
     private boolean isActive;
     /** Whether the clients were not polled in the last step, so that their commands accumulate. */
     private boolean isGathering;
@@ -80,6 +84,11 @@ public final class DutyCycle implements Agent
         clock = wiring.clock();
         gate = wiring.gate();
         this.name = name;
+    }
+
+    void add(final ClientLoop ownClient)
+    {
+        client = ownClient;
     }
 
     @Override
@@ -119,8 +128,11 @@ public final class DutyCycle implements Agent
         steps.setRelease(steps.getPlain() + 1);
         final long nowNs = time.nanoTime();
         int moved = driver.receive();
+        int clientWork = client == null ? 0 : client.send(nowNs);
         final int workCount = runReplicas(nowNs);
         moved += driver.send();
+        // Only after sending, because a thread that the client wakes may take this thread's core.
+        clientWork += completeRequests(nowNs);
         // If nothing is left to do but the fsync, as with a single command in flight, do it on this thread. That saves
         // the handover to the syncer's thread.
         final boolean isIdle = workCount == peerFragments && (moved == 0 || moved < MANY_BYTES && !isBusy());
@@ -128,11 +140,14 @@ public final class DutyCycle implements Agent
         if (forced > 0)
         {
             // Send the vote that was waiting for the fsync.
-            runReplicas(time.nanoTime());
+            final long syncedNs = time.nanoTime();
+            runReplicas(syncedNs);
             moved += driver.send();
+            clientWork += completeRequests(syncedNs);
         }
-        isActive = (named != null && named.takeActive()) || main.isActive() || moved >= TRANSFER_BYTES;
-        final int allWork = moved + workCount + forced;
+        isActive = (named != null && named.takeActive()) || main.isActive() || moved >= TRANSFER_BYTES ||
+            (client != null && !client.isResting());
+        final int allWork = moved + workCount + clientWork + forced;
         if (allWork > 0 || !isGathering)
         {
             return allWork;
@@ -156,6 +171,11 @@ public final class DutyCycle implements Agent
         workCount += named == null ? 0 : named.watchPeers(nowNs);
         workCount += main.doWork(nowNs);
         return named == null ? workCount : workCount + named.doWork(nowNs);
+    }
+
+    private int completeRequests(final long nowNs)
+    {
+        return client == null ? 0 : client.receive(nowNs);
     }
 
     private long undecidedSlots()
@@ -203,10 +223,20 @@ public final class DutyCycle implements Agent
     @Override
     public void onClose()
     {
-        main.onClose();
-        if (named != null)
+        try
         {
-            named.onClose();
+            main.onClose();
+            if (named != null)
+            {
+                named.onClose();
+            }
+        }
+        finally
+        {
+            if (client != null)
+            {
+                client.end(client.fault());
+            }
         }
     }
 

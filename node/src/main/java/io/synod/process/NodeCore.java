@@ -17,6 +17,11 @@ import org.agrona.concurrent.NanoClock;
 import io.synod.ReplicatedStateMachine;
 import io.synod.applier.DivergenceReports;
 import io.synod.applier.HeapBudget;
+import io.synod.client.ClientTimes;
+import io.synod.client.loop.ClientLoop;
+import io.synod.client.loop.ClientTransport;
+import io.synod.client.loop.LoopEnvironment;
+import io.synod.client.loop.LoopHost;
 import io.synod.logs.LogSurvey;
 import io.synod.logs.NodeContext;
 import io.synod.logs.ReplicaManager;
@@ -25,6 +30,7 @@ import io.synod.machine.TrialRestore;
 import io.synod.member.MemberHost;
 import io.synod.member.MemberPorts;
 import io.synod.member.clients.LocalStreams;
+import io.synod.member.clients.LocalTransport;
 import io.synod.member.clients.MemberWiring;
 import io.synod.member.clients.NodeStreams;
 import io.synod.member.config.MemberConfig;
@@ -75,6 +81,8 @@ public final class NodeCore
     {
     }
 
+    private final MemberConfig config;
+    private final LocalStreams local;
     private final MemberHost main;
     private final ReplicaManager manager;
     private final DutyCycle cycle;
@@ -93,8 +101,10 @@ public final class NodeCore
         final ReplicatedStateMachine machine,
         final ReplicatedStateMachine spare)
     {
+        this.config = config;
         final PeerLinks peers = services.transport().peers();
-        final NodeStreams streams = new NodeStreams(config, peers, new LocalStreams(services.transport().clients()));
+        local = new LocalStreams(services.transport().clients());
+        final NodeStreams streams = new NodeStreams(config, peers, local);
         final PeerGate gate =
             new PeerGate(storage.records(), services.volume(), config.peerIdentity(), peers, peers::mute);
         final HeapBudget heap = new HeapBudget(services.freeHeap());
@@ -119,6 +129,19 @@ public final class NodeCore
         snapshotStall = main.member()::snapshotStall;
         repairs = hasNamedLogs ? new StateRepairs(manager) : null;
         gateWatch = new GateWatch(gate, services.metrics().alarms(), services.recorder(), config.environment());
+    }
+
+    /**
+     * Adds the node's own client to the duty cycle, between two steps or before the first. It reaches this member in
+     * memory, and the other members through {@code network}. Its host must wake the replica thread.
+     */
+    public ClientLoop addClient(
+        final LoopEnvironment environment, final ClientTransport network, final ClientTimes times, final LoopHost host)
+    {
+        final ClientLoop client = new ClientLoop(environment, new LocalTransport(config.memberId(), local, network),
+            config.members(), config.identity(), times, loop -> host);
+        cycle.add(client);
+        return client;
     }
 
     public MemberHost main()

@@ -31,6 +31,9 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.StateTable;
 import io.synod.SynodException;
 import io.synod.applier.ApplierMailbox;
+import io.synod.client.ClientTimes;
+import io.synod.client.loop.ClientLoop;
+import io.synod.client.loop.LoopEnvironment;
 import io.synod.clock.ClusterClock;
 import io.synod.failure.Reason;
 import io.synod.handle.Closing;
@@ -86,6 +89,7 @@ public final class NodeProcess implements AutoCloseable
     private final TransportDriver driver;
     private final AeronTransport transport;
     private final NodeCore core;
+    private final ClientLoop client;
     private final Member member;
     /** Null without the option {@code namedLogs}. */
     private final ReplicaManager manager;
@@ -138,6 +142,8 @@ public final class NodeProcess implements AutoCloseable
             PendingMounts.OF_SYSTEM.volumeOf(config.member().directory(), config.member().start()), replica,
             new Sleeper(), HeapCheck.freeHeap(config.member().replica().limits()), errorLog::record, faults::onError,
             recorder::add, config.divergences(), ofLog -> MemberPorts.PRODUCTION), machine, spare);
+        client = core.addClient(LoopEnvironment.system(faults::fault),
+            transport.toOtherMembers(config.member().transport()), ClientTimes.defaults(), replica::wake);
         member = core.main().member();
         duty = core.main().duty();
         mailbox = core.main().mailbox();
@@ -335,6 +341,12 @@ public final class NodeProcess implements AutoCloseable
     public Member member()
     {
         return member;
+    }
+
+    /** The node's own client, which runs on the replica thread. */
+    public ClientLoop client()
+    {
+        return client;
     }
 
     /** The named logs, which the caller must start; null without the option {@code namedLogs}. */

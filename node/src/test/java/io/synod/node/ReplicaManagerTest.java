@@ -105,7 +105,7 @@ final class ReplicaManagerTest
     private Appender newAppender(final int id)
     {
         final NodeSetup config = config(0);
-        final AeronTransport aeron = AeronTransport.ofClient(config.transport(), "127.0.0.1");
+        final AeronTransport aeron = new AeronTransport(config.transport(), "127.0.0.1");
         final ClientLoop loop = new ClientLoop(LoopEnvironment.system(() -> null), aeron, config.members(),
             new ClientIdentity(config.clientIdentity().clusterId(), id), ClientTimes.defaults(),
             hosted -> new LoopThread(hosted, aeron::sockets, null));

@@ -9,8 +9,10 @@ import io.synod.transport.aeron.ClientChannels;
 import io.synod.transport.aeron.CommandsStream;
 import io.synod.transport.aeron.ControlledFrameHandler;
 import io.synod.transport.aeron.FrameHandler;
+import io.synod.transport.aeron.TransportConfig;
 import io.synod.transport.aeron.TransportDriver;
 import io.synod.transport.client.LinkSink;
+import io.synod.transport.client.RequestEncoder;
 
 /** Adapts {@link ClientChannels} to the loop. It neither runs nor closes their driver. */
 public class AeronChannels implements MemberChannels
@@ -23,6 +25,12 @@ public class AeronChannels implements MemberChannels
     {
         this.channels = channels;
         seesArrivals = driver.sleeper() != null;
+    }
+
+    /** See {@link io.synod.client.loop.ClientTransport#maxCommandLength}. */
+    public static int maxCommandLength(final TransportConfig config)
+    {
+        return TransportConfig.maxFrameLength(config.requestTermLength()) - RequestEncoder.APPEND_HEAD_LENGTH;
     }
 
     @Override

@@ -16,12 +16,10 @@ import io.synod.transport.aeron.AddressWatch;
 import io.synod.transport.aeron.ClientChannels;
 import io.synod.transport.aeron.DriverMode;
 import io.synod.transport.aeron.FrameHandler;
-import io.synod.transport.aeron.ListenAddress;
 import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.aeron.Sleeper;
 import io.synod.transport.aeron.TransportConfig;
 import io.synod.transport.aeron.TransportDriver;
-import io.synod.transport.client.RequestEncoder;
 
 /**
  * Opens a client's channels over Aeron. Each time, it starts a media driver or connects to one. That resolves names and
@@ -29,51 +27,17 @@ import io.synod.transport.client.RequestEncoder;
  */
 public final class AeronTransport implements ClientTransport
 {
-    /** Opens the request channels to all members, and the response channel. */
-    @FunctionalInterface
-    private interface Opener
-    {
-        ClientChannels open(TransportDriver driver, MemberAddresses members);
-    }
-
     private final TransportConfig config;
-    private final Opener opener;
-    /** Null for the channels of a node, whose address is fixed. */
     private final AddressWatch address;
-    /** The thread that runs a node's media driver; null for a remote client, or if the driver has its own threads. */
-    private final Sleeper driverThread;
     /** Whether the channels were closed because this machine's address has changed. */
     private volatile boolean isMoving;
     private volatile Sleeper sockets;
 
-    private AeronTransport(
-        final TransportConfig config, final AddressWatch address, final Sleeper driverThread, final Opener opener)
+    /** The members must be able to reach {@code responseHost}. */
+    public AeronTransport(final TransportConfig config, final String responseHost)
     {
         this.config = config;
-        this.address = address;
-        this.driverThread = driverThread;
-        this.opener = opener;
-    }
-
-    /** Creates the transport of a remote client. The members must be able to reach {@code responseHost}. */
-    public static AeronTransport ofClient(final TransportConfig config, final String responseHost)
-    {
-        final AddressWatch address = new AddressWatch(responseHost);
-        return new AeronTransport(config, address, null,
-            (driver, members) -> new ClientChannels(driver, config, members, address.onOpen(members)));
-    }
-
-    /**
-     * Creates the transport of an embedded node. It uses the node's media driver, and shared memory to the local
-     * member, which listens at {@code own}.
-     */
-    public static AeronTransport ofNode(
-        final TransportDriver driver, final TransportConfig transport, final ListenAddress own)
-    {
-        final TransportConfig config = transport.withSharedDriver(driver.directory());
-        return new AeronTransport(config, null, driver.sleeper(), (client, members) -> own.isApart() ?
-            new ClientChannels(client, config, members, own) :
-            new ClientChannels(client, config, members, own.host(), own.advertised().memberId()));
+        address = new AddressWatch(responseHost);
     }
 
     /** The sleeper that a datagram wakes; null unless the loop's thread is running a media driver. */
@@ -85,7 +49,7 @@ public final class AeronTransport implements ClientTransport
     @Override
     public int maxCommandLength()
     {
-        return TransportConfig.maxFrameLength(config.requestTermLength()) - RequestEncoder.APPEND_HEAD_LENGTH;
+        return AeronChannels.maxCommandLength(config);
     }
 
     @Override
@@ -144,7 +108,8 @@ public final class AeronTransport implements ClientTransport
         });
         try
         {
-            final MemberChannels channels = new Channels(driver, opener.open(driver, members), members.members());
+            final MemberChannels channels = new Channels(
+                driver, new ClientChannels(driver, config, members, address.onOpen(members)), members.members());
             isMoving = false;
             return channels;
         }
@@ -176,7 +141,7 @@ public final class AeronTransport implements ClientTransport
             {
                 sockets = driver.sleeper();
             }
-            if (address != null && address.isCheckDue() && address.hasChanged(takeSilence()))
+            if (address.isCheckDue() && address.hasChanged(takeSilence()))
             {
                 isMoving = true;
                 throw new AgentTerminationException("the sockets have an address that this machine no longer uses");
@@ -202,15 +167,6 @@ public final class AeronTransport implements ClientTransport
             final int count = super.pollReplies(handler, fragmentLimit);
             hasReplies |= count > 0;
             return count;
-        }
-
-        @Override
-        public void onTransfer()
-        {
-            if (driverThread != null)
-            {
-                driverThread.wake();
-            }
         }
 
         @Override

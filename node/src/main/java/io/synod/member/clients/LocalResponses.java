@@ -14,7 +14,7 @@ import io.synod.transport.aeron.ResponseStream;
  * separate queue, because the main log and the named logs feed their subscriptions on different threads. Only the
  * replica thread may use this class, but any one thread may send on a stream.
  */
-public final class LocalResponses
+final class LocalResponses
 {
     private final List<Stream> streams = new ArrayList<>();
     private volatile boolean isAbandoned;
@@ -72,7 +72,7 @@ public final class LocalResponses
     }
 
     /** Passes frames to the client, and returns their number. Those of a closed stream still arrive. */
-    public int poll(final ControlledFrameHandler handler)
+    int poll(final ControlledFrameHandler handler)
     {
         int frames = 0;
         for (int i = 0; i < streams.size(); i++)

@@ -6,7 +6,6 @@ import org.agrona.collections.Int2ObjectHashMap;
 import io.synod.transport.aeron.ClientStreams;
 import io.synod.transport.aeron.ControlledFrameHandler;
 import io.synod.transport.aeron.ResponseStream;
-import io.synod.transport.client.LinkSink;
 import io.synod.transport.keys.Party;
 
 /**
@@ -16,15 +15,15 @@ import io.synod.transport.keys.Party;
 public final class LocalStreams implements ClientStreams
 {
     /** The response channel of the node's own client. It is rejected in a request from the network. */
-    public static final String CHANNEL = "local";
+    static final String CHANNEL = "local";
+
+    /** As on the network, commands that wait for the main log hold up neither named logs nor other requests. */
+    final FrameQueue commands = new FrameQueue();
+    final FrameQueue namedCommands = new FrameQueue();
+    final FrameQueue promptRequests = new FrameQueue();
 
     private final ClientStreams network;
-    /** As on the network, commands that wait for the main log hold up neither named logs nor other requests. */
-    private final FrameQueue commands = new FrameQueue();
-    private final FrameQueue namedCommands = new FrameQueue();
-    private final FrameQueue promptRequests = new FrameQueue();
-    private final LocalResponses replies = new LocalResponses();
-    private final Int2ObjectHashMap<LocalResponses> commandStreams = new Int2ObjectHashMap<>();
+    private final Int2ObjectHashMap<LocalResponses> receivers = new Int2ObjectHashMap<>();
     private boolean isNetworkFirst;
     /** Whether the frame that is being handled is from the node's own client. */
     private boolean isLocal;
@@ -33,8 +32,6 @@ public final class LocalStreams implements ClientStreams
     {
         this.network = network;
     }
-
-    // Called by the member.
 
     /** The two sources take turns to go first, because the first may use up the leader's window. */
     @Override
@@ -67,62 +64,34 @@ public final class LocalStreams implements ClientStreams
     @Override
     public ResponseStream openResponse(final String channel, final int streamId, final int termLength)
     {
-        if (CHANNEL.equals(channel))
-        {
-            return isLocal ? replies.open() : null;
-        }
-        return network.openResponse(channel, streamId, termLength);
+        return CHANNEL.equals(channel) ? openLocal(streamId) : network.openResponse(channel, streamId, termLength);
     }
 
     @Override
     public ResponseStream openCommands(final String channel, final int streamId, final int termLength)
     {
-        if (CHANNEL.equals(channel))
+        return CHANNEL.equals(channel) ? openLocal(streamId) : network.openCommands(channel, streamId, termLength);
+    }
+
+    private ResponseStream openLocal(final int streamId)
+    {
+        return isLocal && receivers.containsKey(streamId) ? receivers.get(streamId).open() : null;
+    }
+
+    /** Lets the member open streams with this id to the node's own client. */
+    LocalResponses addReceiver(final int streamId)
+    {
+        final LocalResponses receiver = new LocalResponses();
+        receivers.put(streamId, receiver);
+        return receiver;
+    }
+
+    void removeReceiver(final int streamId)
+    {
+        final LocalResponses receiver = receivers.remove(streamId);
+        if (receiver != null)
         {
-            return isLocal && commandStreams.containsKey(streamId) ? commandStreams.get(streamId).open() : null;
-        }
-        return network.openCommands(channel, streamId, termLength);
-    }
-
-    // Called by the client.
-
-    /** The sink for commands to the main log. */
-    public LinkSink link()
-    {
-        return commands;
-    }
-
-    /** The sink for commands to named logs. */
-    public LinkSink namedLink()
-    {
-        return namedCommands;
-    }
-
-    /** The sink for the requests that must not wait behind commands. */
-    public LinkSink promptLink()
-    {
-        return promptRequests;
-    }
-
-    public LocalResponses replies()
-    {
-        return replies;
-    }
-
-    /** Creates a stream for the commands of subscriptions and for backups, which the member can then open. */
-    public LocalResponses addCommands(final int streamId)
-    {
-        final LocalResponses stream = new LocalResponses();
-        commandStreams.put(streamId, stream);
-        return stream;
-    }
-
-    public void removeCommands(final int streamId)
-    {
-        final LocalResponses stream = commandStreams.remove(streamId);
-        if (stream != null)
-        {
-            stream.abandon();
+            receiver.abandon();
         }
     }
 }

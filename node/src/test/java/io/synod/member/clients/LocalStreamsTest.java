@@ -89,14 +89,14 @@ final class LocalStreamsTest
 
     private ResponseStream openCommands()
     {
-        offer(streams.promptLink(), "subscribe");
+        offer(streams.promptRequests, "subscribe");
         return duringRequest(() -> streams.openCommands(LocalStreams.CHANNEL, STREAM_ID, 0));
     }
 
     @Test
     void onlyTheNodesOwnClientHasAMembersRights()
     {
-        offer(streams.link(), "append");
+        offer(streams.commands, "append");
         assertEquals(Party.MEMBER, duringRequest(streams::sender));
         arrived.add("append");
         assertEquals(READER, duringRequest(streams::sender));
@@ -105,7 +105,7 @@ final class LocalStreamsTest
     @Test
     void aRequestFromTheNetworkCannotOpenALocalStream()
     {
-        streams.addCommands(STREAM_ID);
+        streams.addReceiver(STREAM_ID);
         arrived.add("connect");
         assertNull(duringRequest(() -> streams.openResponse(LocalStreams.CHANNEL, STREAM_ID, 0)));
         arrived.add("subscribe");
@@ -115,10 +115,10 @@ final class LocalStreamsTest
     @Test
     void aCommandThatWaitsForTheMainLogHoldsUpNoOtherKindOfRequest()
     {
-        offer(streams.link(), "waiting");
-        offer(streams.link(), "later");
-        offer(streams.namedLink(), "named");
-        offer(streams.promptLink(), "query");
+        offer(streams.commands, "waiting");
+        offer(streams.commands, "later");
+        offer(streams.namedCommands, "named");
+        offer(streams.promptRequests, "query");
         arrived.add("remote");
 
         streams.poll(
@@ -131,7 +131,7 @@ final class LocalStreamsTest
     {
         for (int i = 0; i < 2; i++)
         {
-            offer(streams.link(), "own");
+            offer(streams.commands, "own");
             arrived.add("remote");
             streams.poll(recorder, 1);
             streams.poll(recorder, 1);
@@ -142,20 +142,21 @@ final class LocalStreamsTest
     @Test
     void theLastResponseArrivesAfterTheMemberHasClosedItsStream()
     {
-        offer(streams.promptLink(), "connect");
+        final LocalResponses replies = streams.addReceiver(STREAM_ID);
+        offer(streams.promptRequests, "connect");
         final ResponseStream stream = duringRequest(() -> streams.openResponse(LocalStreams.CHANNEL, STREAM_ID, 0));
         offer(stream, "closing");
         stream.close();
 
-        assertEquals(0, streams.replies().poll((buffer, offset, length) -> false));
-        assertEquals(1, streams.replies().poll(recorder));
+        assertEquals(0, replies.poll((buffer, offset, length) -> false));
+        assertEquals(1, replies.poll(recorder));
         assertEquals(List.of("closing"), frames);
     }
 
     @Test
     void twoFeedersSendToOneStreamIdThroughSeparateQueues()
     {
-        final LocalResponses commands = streams.addCommands(STREAM_ID);
+        final LocalResponses commands = streams.addReceiver(STREAM_ID);
         final ResponseStream main = openCommands();
         final ResponseStream named = openCommands();
         assertTrue(offer(main, "m".repeat(FrameQueue.MAX_LENGTH)));
@@ -167,11 +168,11 @@ final class LocalStreamsTest
     @Test
     void aStreamFailsWhenTheClientHasRemovedIt()
     {
-        streams.addCommands(STREAM_ID);
+        streams.addReceiver(STREAM_ID);
         final ResponseStream stream = openCommands();
         assertFalse(stream.isFailed());
 
-        streams.removeCommands(STREAM_ID);
+        streams.removeReceiver(STREAM_ID);
         assertTrue(stream.isFailed());
         assertFalse(offer(stream, "late"));
         assertNull(openCommands());

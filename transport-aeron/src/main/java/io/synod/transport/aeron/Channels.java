@@ -5,15 +5,12 @@ import io.aeron.ChannelUriStringBuilder;
 import io.aeron.CommonContext;
 import org.agrona.BitUtil;
 
-import io.synod.transport.driver.StreamIds;
-
 /**
  * Builds all Aeron channels. A channel string received from a client is never used directly; only its endpoint is
  * extracted. A <em>term</em> is one of the three fixed-size buffers of an Aeron stream.
  */
 final class Channels
 {
-    static final String IPC = CommonContext.IPC_CHANNEL;
     private static final String UDP_PREFIX = "aeron:udp?endpoint=";
 
     private static final int SHORT_TERM_LENGTH = 1 << 20;
@@ -27,26 +24,12 @@ final class Channels
         return UDP_PREFIX + endpoint;
     }
 
-    /**
-     * Returns the id of a member's request stream in shared memory. Members of several clusters may share a driver, so
-     * the id includes the port, which is unique on a machine. It omits the host, which can be spelled in many ways.
-     */
-    static int ipcRequestsStreamId(final MemberAddress address)
-    {
-        return StreamIds.IPC_REQUESTS_BIT | address.memberId() << 16 | address.port();
-    }
-
     static StreamTarget publication(
         final String host, final int port, final int termLength, final TransportConfig config)
     {
         final int mtuLength =
             config.plainLength(Endpoint.isLoopback(host) ? config.loopbackMtuLength() : config.mtuLength());
         return new StreamTarget(host, port, termLength, mtuLength(termLength, mtuLength), true);
-    }
-
-    static StreamTarget ipcPublication(final int termLength, final TransportConfig config)
-    {
-        return new StreamTarget(null, 0, termLength, mtuLength(termLength, config.loopbackMtuLength()), true);
     }
 
     /** Returns the target with fully allocated terms, so that the stream keeps working when memory runs low. */
@@ -100,17 +83,13 @@ final class Channels
     }
 
     /**
-     * Parses a client's response channel. Returns null unless it is a single endpoint or shared memory. The terms are
-     * fully allocated, so that a lack of space makes opening the stream fail. With sparse files, the member could
-     * instead crash later, when it writes to a page that the full file system cannot provide.
+     * Parses a client's response channel. Returns null unless it is a single endpoint. The terms are fully allocated,
+     * so that a lack of space makes opening the stream fail. With sparse files, the member could instead crash later,
+     * when it writes to a page that the full file system cannot provide.
      */
     static StreamTarget responsePublication(
         final String channel, final int termLength, final TransportConfig config)
     {
-        if (IPC.equals(channel))
-        {
-            return preallocated(ipcPublication(termLength, config));
-        }
         if (channel == null || !channel.startsWith(UDP_PREFIX))
         {
             return null;

@@ -4,6 +4,7 @@ package io.synod.transport.aeron;
 import java.nio.channels.DatagramChannel;
 import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.List;
 
 import io.aeron.Aeron;
 import org.agrona.CloseHelper;
@@ -12,15 +13,14 @@ import io.synod.annotation.Internal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.InvariantViolation;
-import io.synod.protocol.MemberSet;
 import io.synod.transport.client.LinkSink;
 import io.synod.transport.driver.StreamIds;
 
 /**
  * Manages a client's streams to and from the members. There are two request streams to each member, which reconnect
  * automatically: one for commands, and a <em>prompt</em> stream for all other requests, which must not queue behind
- * commands. Members that share the client's media driver respond through shared memory. All others respond to one port
- * of the client's host, either directly or, if the client is behind NAT, on a return route (see {@link ResponsePath}).
+ * commands. Members respond to one port of the client's host, either directly or, if the client is behind NAT, on a
+ * return route (see {@link ResponsePath}). A node's own client gets its responses at the member's port.
  * <p>
  * All methods must be called on the driver's thread.
  */
@@ -40,7 +40,6 @@ public final class ClientChannels implements AutoCloseable
     private final OutgoingStream[] promptStreams = new OutgoingStream[Ballot.MAX_MEMBER_ID + 1];
     private final LinkSink[] promptLinks = new LinkSink[Ballot.MAX_MEMBER_ID + 1];
     private final int[] memberIds;
-    private final long ipcMembers;
     private final String responseHost;
     private final int repliesStreamId;
     private final Aeron aeron;
@@ -48,9 +47,8 @@ public final class ClientChannels implements AutoCloseable
     private final HostNames names;
     private final MemberAddresses addresses;
 
-    /** Null if all members share the driver. */
-    private final String udpChannel;
-    private final FrameSubscription udpReplies;
+    /** The channels on which responses arrive. */
+    private final List<String> channels;
     private final FrameSubscriptions answers;
     private int lastStreamId;
     /** Null while the port is unknown. */
@@ -64,16 +62,14 @@ public final class ClientChannels implements AutoCloseable
      * @param driver       a driver that belongs to this thread.
      * @param responseHost the name or address at which all members can reach this machine; an IPv6 address has no
      *                     brackets. A loopback address is replaced if a member runs on another machine.
-     * @param ipcMemberIds the ids of the members that share the driver.
      */
     public ClientChannels(
         final TransportDriver driver,
         final TransportConfig config,
         final MemberAddresses addresses,
-        final String responseHost,
-        final int... ipcMemberIds)
+        final String responseHost)
     {
-        this(driver, config, addresses, HostNames.SYSTEM, responseHost, ipcMemberIds);
+        this(driver, config, addresses, HostNames.SYSTEM, responseHost);
     }
 
     ClientChannels(
@@ -81,56 +77,42 @@ public final class ClientChannels implements AutoCloseable
         final TransportConfig config,
         final MemberAddresses addresses,
         final HostNames names,
-        final String responseHost,
-        final int... ipcMemberIds)
+        final String responseHost)
     {
-        this(driver, config, addresses, names, responseHostFor(names, addresses, responseHost), null, ipcMemberIds);
+        this(driver, config, addresses, names, responseHostFor(names, addresses, responseHost), null, null);
     }
 
     /**
-     * Creates the channels for clients inside a member whose listen address differs from its advertised one. These
-     * clients receive their responses at the member's port, because no other port may be reachable. The driver must
-     * already listen there.
+     * For a node's own client, {@code own} is its member, which gets no streams, and {@code bound} has the channels on
+     * which that member listens. Both are null for any other client.
      */
-    public ClientChannels(
-        final TransportDriver driver,
-        final TransportConfig config,
-        final MemberAddresses addresses,
-        final ListenAddress own)
-    {
-        this(driver, config, addresses, HostNames.SYSTEM, own.host(), own, own.advertised().memberId());
-    }
-
-    private ClientChannels(
+    ClientChannels(
         final TransportDriver driver,
         final TransportConfig config,
         final MemberAddresses addresses,
         final HostNames names,
         final String responseHost,
-        final ListenAddress own,
-        final int... ipcMemberIds)
+        final MemberAddress own,
+        final List<String> bound)
     {
         this.responseHost = responseHost;
         this.config = config;
         this.driver = driver;
         this.names = names;
         this.addresses = addresses;
-        ipcMembers = Arrays.stream(ipcMemberIds).mapToLong(id -> MemberSet.of(addresses.address(id).memberId()))
-            .reduce(0, (left, right) -> left | right);
         // Use random ids, because a member may still be sending to an earlier client that had the same port.
         repliesStreamId = StreamIds.clientsStreamId(new SecureRandom().nextInt());
         lastStreamId = repliesStreamId;
         aeron = driver.aeron();
-        final boolean hasUdp = addresses.members() != ipcMembers;
-        final String address = hasUdp ? names.addressOf(responseHost, responseOption()) : null;
-        udpChannel = !hasUdp ? null : own == null ?
-            Channels.ephemeralSubscription(address, aeron.nextCorrelationId()) :
-            Channels.subscription(address, own.port(), true);
-        responseChannel = own == null ? null : Channels.udp(own.advertised().endpoint());
-        udpReplies = udpSubscription(repliesStreamId);
-        answers = new FrameSubscriptions(udpReplies, ipcSubscription(repliesStreamId));
-        addresses.forEach(member -> addStreams(names, config, member));
-        memberIds = addresses.stream().mapToInt(MemberAddress::memberId).toArray();
+        channels = own != null ? bound : List.of(
+            Channels.ephemeralSubscription(names.addressOf(responseHost, responseOption()), aeron.nextCorrelationId()));
+        responseChannel = own == null ? null : Channels.udp(own.endpoint());
+        answers = new FrameSubscriptions(channels, channel -> own == null ?
+            new FrameSubscription(aeron, channel, repliesStreamId, responseOption()) :
+            FrameSubscription.begin(aeron, channel, repliesStreamId, responseOption(), null));
+        memberIds = addresses.stream().mapToInt(MemberAddress::memberId)
+            .filter(id -> own == null || id != own.memberId()).toArray();
+        Arrays.stream(memberIds).forEach(id -> addStreams(addresses.address(id)));
     }
 
     private static String responseHostFor(
@@ -155,48 +137,30 @@ public final class ClientChannels implements AutoCloseable
         return "responseHost: '" + responseHost + "'";
     }
 
-    private FrameSubscription udpSubscription(final int streamId)
-    {
-        return udpChannel == null ? null : new FrameSubscription(aeron, udpChannel, streamId, responseOption());
-    }
-
-    private FrameSubscription ipcSubscription(final int streamId)
-    {
-        return ipcMembers == 0 ? null : new FrameSubscription(aeron, Channels.IPC, streamId, Channels.IPC);
-    }
-
-    private void addStreams(final HostNames names, final TransportConfig config, final MemberAddress member)
+    private void addStreams(final MemberAddress member)
     {
         final int id = member.memberId();
         streams[id] = newElasticStream(member);
-        promptStreams[id] = newStream(names, member, Channels.preallocated(
-            target(config, member, Math.min(config.requestTermLength(), MAX_PROMPT_TERM_LENGTH))));
+        promptStreams[id] = newStream(
+            Channels.preallocated(target(member, Math.min(config.requestTermLength(), MAX_PROMPT_TERM_LENGTH))));
         promptLinks[id] = promptStreams[id]::offer;
     }
 
     private ElasticStream newElasticStream(final MemberAddress member)
     {
         final int termLength = Channels.shortTermLength(config.requestTermLength(), config);
-        return new ElasticStream(newStream(names, member, target(config, member, termLength)),
-            aeron.context().nanoClock(), config.requestTermLength());
+        return new ElasticStream(
+            newStream(target(member, termLength)), aeron.context().nanoClock(), config.requestTermLength());
     }
 
-    private StreamTarget target(final TransportConfig config, final MemberAddress member, final int termLength)
+    private StreamTarget target(final MemberAddress member, final int termLength)
     {
-        return isIpc(member.memberId()) ? Channels.ipcPublication(termLength, config) :
-            Channels.publication(member.host(), member.port(), termLength, config);
+        return Channels.publication(member.host(), member.port(), termLength, config);
     }
 
-    private OutgoingStream newStream(final HostNames names, final MemberAddress member, final StreamTarget target)
+    private OutgoingStream newStream(final StreamTarget target)
     {
-        final int streamId =
-            isIpc(member.memberId()) ? Channels.ipcRequestsStreamId(member) : StreamIds.REQUESTS_STREAM_ID;
-        return new OutgoingStream(aeron, names, target, streamId, "requestTermLength");
-    }
-
-    private boolean isIpc(final int memberId)
-    {
-        return MemberSet.contains(ipcMembers, memberId);
+        return new OutgoingStream(aeron, names, target, StreamIds.REQUESTS_STREAM_ID, "requestTermLength");
     }
 
     private OutgoingStream stream(final int memberId)
@@ -276,13 +240,9 @@ public final class ClientChannels implements AutoCloseable
     public String responseChannel(final int memberId)
     {
         stream(memberId);
-        if (isIpc(memberId))
-        {
-            return Channels.IPC;
-        }
         if (responseChannel == null)
         {
-            final String endpoint = udpReplies.resolvedEndpoint();
+            final String endpoint = answers.resolvedEndpoint();
             if (endpoint != null)
             {
                 final int port = Integer.parseInt(endpoint.substring(endpoint.lastIndexOf(':') + 1));
@@ -309,11 +269,8 @@ public final class ClientChannels implements AutoCloseable
     {
         lastStreamId = StreamIds.clientsStreamId(lastStreamId + 1);
         final Arrivals arrivals = new Arrivals(aeron.context().aeronDirectory(), lastStreamId);
-        final FrameSubscription udp = udpChannel == null ? null :
-            FrameSubscription.begin(aeron, udpChannel, lastStreamId, responseOption(), arrivals).oldestFirst();
-        final FrameSubscription ipc =
-            ipcMembers == 0 ? null : FrameSubscription.begin(aeron, Channels.IPC, lastStreamId, Channels.IPC, arrivals);
-        return new CommandsStream(lastStreamId, arrivals, new FrameSubscriptions(udp, ipc));
+        return new CommandsStream(lastStreamId, arrivals, new FrameSubscriptions(channels, channel ->
+            FrameSubscription.begin(aeron, channel, lastStreamId, responseOption(), arrivals).oldestFirst()));
     }
 
     /** Continues to connect to members. Call this in each duty cycle. */
@@ -328,7 +285,7 @@ public final class ClientChannels implements AutoCloseable
             }
             final OutgoingStream prompt = promptStreams[id];
             prompt.advance();
-            if (routes != null && !isIpc(id) && !routes.path(id).isDirect())
+            if (routes != null && !routes.path(id).isDirect())
             {
                 routes.path(id).advance(prompt.isConnected(), prompt.count(SendResult.SENT) > 0, System.nanoTime());
             }

@@ -17,8 +17,8 @@ import io.synod.transport.keys.Party;
 import io.synod.transport.keys.Session;
 
 /**
- * Manages a member's streams from and to its clients. Requests arrive at the member's address, or through shared memory
- * from clients that share its media driver. Responses go to the streams that the clients name.
+ * Manages a member's streams from and to its clients. Requests arrive at the member's address. Responses go to the
+ * streams that the clients name.
  */
 @Internal
 public final class ClientIngress implements ClientStreams, AutoCloseable
@@ -41,6 +41,7 @@ public final class ClientIngress implements ClientStreams, AutoCloseable
     private final Predicate<StreamTarget> toPeer;
     private final FrameSubscriptions requests;
     private final ReturnRoutes routes;
+    private final MemberAddress own;
     private int next;
 
     /**
@@ -70,6 +71,7 @@ public final class ClientIngress implements ClientStreams, AutoCloseable
         aeron = driver.aeron();
         this.driver = driver;
         this.config = config;
+        this.own = own.advertised();
         routes = driver.routes.serve();
         requests = FrameSubscriptions.of(aeron, names, members, own, StreamIds.REQUESTS_STREAM_ID);
     }
@@ -110,6 +112,15 @@ public final class ClientIngress implements ClientStreams, AutoCloseable
         }
     }
 
+    /**
+     * Opens the channels of the node's own client to the other members. They respond at this member's address, so the
+     * client needs no other port, and no name has to be resolved first.
+     */
+    public ClientChannels openOwnClient(final MemberAddresses members)
+    {
+        return new ClientChannels(driver, config, members, names, own.host(), own, requests.channels);
+    }
+
     /** Returns the sender of the frame that {@link #poll} is passing; without a key file, {@link Party#MEMBER}. */
     @Override
     public Party sender()
@@ -141,8 +152,7 @@ public final class ClientIngress implements ClientStreams, AutoCloseable
      * Begins to open a response stream to the client whose request is being handled. The channel and the stream id come
      * from the client and are untrusted. Only the channel's endpoint is used. A stream is rejected if its id is one
      * that members listen on, or if a client with other credentials has it open. A channel is {@code
-     * aeron:udp?endpoint=host:port}, {@code aeron:ipc} or a confirmed return route, as in {@link
-     * ClientChannels#responseChannel}.
+     * aeron:udp?endpoint=host:port} or a confirmed return route, as in {@link ClientChannels#responseChannel}.
      *
      * @return a link that is not connected yet, or null if the channel or the stream id is rejected.
      */
@@ -192,21 +202,10 @@ public final class ClientIngress implements ClientStreams, AutoCloseable
         return link;
     }
 
-    /**
-     * Called after a response was sent. If it used shared memory, this wakes the clients in this process. Otherwise it
-     * wakes the thread that runs the driver.
-     */
-    void onSent(final boolean isLocal)
+    /** Called after a response was offered. Wakes the thread that runs the driver. */
+    void onSent()
     {
-        if (driver.sleeper() == null)
-        {
-            return;
-        }
-        if (isLocal)
-        {
-            driver.localClients().wakeAll();
-        }
-        else
+        if (driver.sleeper() != null)
         {
             driver.sleeper().wake();
         }

@@ -35,7 +35,6 @@ final class FrameSubscription implements AutoCloseable
     /** Null while the driver is opening it, for {@link #registrationId}. */
     private Subscription subscription;
     private long registrationId;
-    private final boolean isShared;
     private ControlledFrameHandler handler;
     private int streamId;
     private int sessionId;
@@ -58,16 +57,18 @@ final class FrameSubscription implements AutoCloseable
     {
         this.aeron = aeron;
         this.option = option;
-        isShared = Channels.IPC.equals(channel);
     }
 
-    /** Begins to open a stream of commands, on a channel that is bound already. Does not wait for the driver. */
+    /**
+     * Begins to open a stream on a channel that is bound already, without waiting for the driver. {@code arrivals} is
+     * null unless it is a stream of commands.
+     */
     static FrameSubscription begin(
         final Aeron aeron, final String channel, final int streamId, final String option, final Arrivals arrivals)
     {
         final FrameSubscription frames = new FrameSubscription(aeron, channel, option).reportTo(arrivals);
-        frames.registrationId =
-            aeron.asyncAddSubscription(channel, streamId, image -> arrivals.onArrival(), frames::onUnavailable);
+        frames.registrationId = aeron.asyncAddSubscription(
+            channel, streamId, arrivals == null ? null : image -> arrivals.onArrival(), frames::onUnavailable);
         return frames;
     }
 
@@ -152,10 +153,10 @@ final class FrameSubscription implements AutoCloseable
         return isRefused ? Action.ABORT : Action.CONTINUE;
     }
 
-    /** Returns the encryption session of the latest frame's sender, or null if the frame came through shared memory. */
+    /** Returns the encryption session of the latest frame's sender. */
     Session sender(final SealedSockets sealed)
     {
-        return isShared ? null : sealed.owner(streamId, sessionId);
+        return sealed.owner(streamId, sessionId);
     }
 
     int poll(final ControlledFrameHandler newHandler, final int fragmentLimit)

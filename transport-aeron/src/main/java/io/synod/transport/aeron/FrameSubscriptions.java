@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.aeron;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -12,9 +13,10 @@ import io.synod.transport.driver.SealedSockets;
 import io.synod.transport.driver.StreamIds;
 import io.synod.transport.keys.Session;
 
-/** Polls several UDP and shared-memory subscriptions as one, in round-robin order so that none starves. */
+/** Polls the subscriptions to one stream at several addresses as one, in round-robin order so that none starves. */
 final class FrameSubscriptions implements AutoCloseable
 {
+    final List<String> channels;
     private final FrameSubscription[] all;
     private int first;
     private FrameSubscription polled;
@@ -25,14 +27,14 @@ final class FrameSubscriptions implements AutoCloseable
         return true;
     };
 
-    /** Takes ownership of subscriptions, and skips those that are null. */
-    FrameSubscriptions(final FrameSubscription... subscriptions)
+    FrameSubscriptions(final List<String> channels, final Function<String, FrameSubscription> open)
     {
-        all = Stream.of(subscriptions).filter(Objects::nonNull).toArray(FrameSubscription[]::new);
+        this.channels = channels;
+        all = channels.stream().map(open).toArray(FrameSubscription[]::new);
         polled = all[0];
     }
 
-    /** Subscribes to a stream at a member's address, and for client requests also in shared memory. */
+    /** Subscribes to a stream at a member's address. */
     static FrameSubscriptions of(
         final Aeron aeron,
         final HostNames names,
@@ -44,13 +46,15 @@ final class FrameSubscriptions implements AutoCloseable
         final String forOthers =
             own.isApart() ? null : OwnHost.addressForOthers(names, own.host(), members, option);
         final boolean isReliable = streamId != StreamIds.HEARTBEATS_STREAM_ID;
-        final Function<String, FrameSubscription> listen = host ->
-            new FrameSubscription(aeron, Channels.subscription(host, own.port(), isReliable), streamId, option);
-        return new FrameSubscriptions(
-            listen.apply(names.addressOf(own.host(), option)),
-            forOthers == null ? null : listen.apply(forOthers),
-            StreamIds.isBetweenMembers(streamId) ? null :
-                new FrameSubscription(aeron, Channels.IPC, Channels.ipcRequestsStreamId(own.advertised()), option));
+        final List<String> channels = Stream.of(names.addressOf(own.host(), option), forOthers).filter(Objects::nonNull)
+            .map(address -> Channels.subscription(address, own.port(), isReliable)).toList();
+        return new FrameSubscriptions(channels, channel -> new FrameSubscription(aeron, channel, streamId, option));
+    }
+
+    /** The first address, with the port that the system chose; null while they are unknown. */
+    String resolvedEndpoint()
+    {
+        return all[0].resolvedEndpoint();
     }
 
     boolean areOpen()
@@ -94,7 +98,7 @@ final class FrameSubscriptions implements AutoCloseable
         return fragments;
     }
 
-    /** Returns the encryption session of the latest frame's sender; null without a key file, or for shared memory. */
+    /** Returns the encryption session of the latest frame's sender; null without a key file. */
     Session sender(final SealedSockets sealed)
     {
         return sealed == null ? null : polled.sender(sealed);

@@ -38,7 +38,6 @@ public final class ResponseLink implements ResponseStream
     private final GrowingPublication publications;
     private final int termLength;
     private final int maxFrameLength;
-    private final boolean isLocal;
     private final Runnable onClose;
     private final String host;
     private int mtuLength;
@@ -65,7 +64,6 @@ public final class ResponseLink implements ResponseStream
         mtuLength = target.mtuLength();
         this.ingress = ingress;
         this.aeron = aeron;
-        isLocal = target.host() == null;
         termLength = target.termLength();
         maxFrameLength = TransportConfig.maxFrameLength(termLength);
         publications = new GrowingPublication(
@@ -88,7 +86,7 @@ public final class ResponseLink implements ResponseStream
         counts[result.ordinal()]++;
         if (result == SendResult.SENT)
         {
-            ingress.onSent(isLocal);
+            ingress.onSent();
         }
         if (result == SendResult.CLOSED)
         {

@@ -28,8 +28,6 @@ final class SocketSleeper extends Sleeper implements SocketWatcher, AutoCloseabl
     private final Selector selector = open();
     /** A second selector for readiness checks, which must not consume a wake-up meant for a sleeping thread. */
     private final Selector arrivals = open();
-    /** The client threads that read, through shared memory, what this driver receives for them. */
-    final Sleepers localClients = new Sleepers();
     /** Whether a sleep or {@link #pollWakeUp} has just updated the readiness flags. */
     private boolean hasJustSlept;
     private volatile boolean isWoken = true;
@@ -94,12 +92,6 @@ final class SocketSleeper extends Sleeper implements SocketWatcher, AutoCloseabl
         {
             isWoken = true;
         }
-    }
-
-    @Override
-    public void wakeLocalClients()
-    {
-        localClients.wakeAll();
     }
 
     @Override

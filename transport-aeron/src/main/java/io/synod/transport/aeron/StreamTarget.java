@@ -7,7 +7,7 @@ import io.aeron.CommonContext;
 /**
  * The target of a stream, and the lengths of its Aeron term buffers and datagrams.
  *
- * @param host     name or address; null for shared memory.
+ * @param host     name or address.
  * @param isSparse whether memory is allocated page by page at the first write, and not all at once.
  */
 record StreamTarget(String host, int port, int termLength, int mtuLength, boolean isSparse)
@@ -25,10 +25,10 @@ record StreamTarget(String host, int port, int termLength, int mtuLength, boolea
     /** Whether the host is a name, which must be looked up first. */
     boolean isNamed()
     {
-        return host != null && !Endpoint.isAddress(host);
+        return !Endpoint.isAddress(host);
     }
 
-    /** The Aeron channel URI. The host must be an IP address, or null for shared memory. */
+    /** The Aeron channel URI. The host must be an IP address. */
     String channel()
     {
         return channelAt(host);
@@ -36,16 +36,13 @@ record StreamTarget(String host, int port, int termLength, int mtuLength, boolea
 
     String channelAt(final String address)
     {
-        final ChannelUriStringBuilder channel =
-            new ChannelUriStringBuilder().termLength(termLength).mtu(mtuLength).sparse(isSparse);
-        return (address == null ?
-            channel.media(CommonContext.IPC_MEDIA) :
-            channel.media(CommonContext.UDP_MEDIA).endpoint(Endpoint.text(address, port))).build();
+        return new ChannelUriStringBuilder().termLength(termLength).mtu(mtuLength).sparse(isSparse)
+            .media(CommonContext.UDP_MEDIA).endpoint(Endpoint.text(address, port)).build();
     }
 
     @Override
     public String toString()
     {
-        return host == null ? Channels.IPC : Endpoint.text(host, port);
+        return Endpoint.text(host, port);
     }
 }

@@ -43,7 +43,7 @@ import io.synod.transport.driver.SealedSockets;
  * @param mtuLength            the maximum datagram length to other machines. The default of 1408 avoids IP
  *                             fragmentation on Ethernet and common tunnels, where one lost fragment loses the whole
  *                             datagram. Use 8960 if the entire path supports jumbo frames.
- * @param loopbackMtuLength    the maximum length of a datagram, or of a shared-memory fragment, within this machine.
+ * @param loopbackMtuLength    the maximum length of a datagram within this machine.
  *                             Longer datagrams need fewer system calls. The default is 32 KiB on Linux, and 8 KiB
  *                             elsewhere because some systems send at most 9216 bytes.
  * @param socketBufferLength   the kernel's socket buffer size in bytes. The system may grant less

@@ -333,15 +333,6 @@ public final class TransportDriver implements AutoCloseable
         return sealed == null ? null : sealed.sessions.takeFailures();
     }
 
-    /**
-     * Returns the sleepers of the threads in this process that use this driver through {@link #connect}. They are woken
-     * when client data arrives. Null if the driver has dedicated threads, or runs elsewhere.
-     */
-    public Sleepers localClients()
-    {
-        return sleeper == null ? null : sleeper.localClients;
-    }
-
     /** The Aeron client. Only the thread that calls {@link #doWork()} may use it. */
     public Aeron aeron()
     {

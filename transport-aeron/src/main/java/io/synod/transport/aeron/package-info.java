@@ -10,7 +10,7 @@
  *             ClientChannels &lt;-- commands -- ResponseLink ------ ClientIngress
  *
  *   TransportDriver: media driver, and the Aeron client that all of them use
- *   Sleeper, Sleepers: threads that sleep until they have work
+ *   Sleeper: lets a thread sleep until it has work
  * </pre>
  *
  * Everything that is created with a {@link io.synod.transport.aeron.TransportDriver} belongs to the thread that runs

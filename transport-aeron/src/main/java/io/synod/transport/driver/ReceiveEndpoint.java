@@ -384,12 +384,7 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
         {
             return 0;
         }
-        final int received = store(header, buffer, length, source, transportIndex);
-        if (helpers.sleeper() != null && StreamIds.isClientsStreamId(header.streamId()))
-        {
-            helpers.sleeper().wakeLocalClients();
-        }
-        return received;
+        return store(header, buffer, length, source, transportIndex);
     }
 
     /** Gives a datagram to Aeron if it fits its stream, and records it if Aeron has stored it. */

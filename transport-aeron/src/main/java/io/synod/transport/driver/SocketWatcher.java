@@ -11,7 +11,4 @@ public interface SocketWatcher
 
     /** Deregisters closed sockets, which keep their ports until this is called. */
     void forgetClosed();
-
-    /** Wakes the client threads of this process, because the driver has received data for a client. */
-    void wakeLocalClients();
 }

@@ -35,7 +35,7 @@ public final class StreamFlows
         FLOWS.remove(new Key(directory, stream));
     }
 
-    /** Finds a connected publication's flow. Returns null for shared memory, or a driver in another process. */
+    /** Finds a connected publication's flow. Returns null if the driver is in another process. */
     public static StreamFlow find(final Aeron aeron, final Publication publication)
     {
         return FLOWS.get(new Key(

@@ -12,8 +12,8 @@ public final class StreamIds
 
     public static final int REQUESTS_STREAM_ID = 2;
 
-    /** A bit that is set in the ids of members' shared-memory request streams, and never in ids that clients choose. */
-    public static final int IPC_REQUESTS_BIT = 1 << 30;
+    /** Exclusive. Members of 1.1.0 reject higher ids from clients. */
+    private static final int CLIENTS_ID_LIMIT = 1 << 30;
 
     private StreamIds()
     {
@@ -28,12 +28,12 @@ public final class StreamIds
     /** Whether a client may name this stream id for its responses. The ids on which members listen are excluded. */
     public static boolean isClientsStreamId(final int streamId)
     {
-        return streamId > REQUESTS_STREAM_ID && (streamId & IPC_REQUESTS_BIT) == 0;
+        return streamId > REQUESTS_STREAM_ID && streamId < CLIENTS_ID_LIMIT;
     }
 
     public static int clientsStreamId(final int random)
     {
-        final int streamId = random & (IPC_REQUESTS_BIT - 1);
+        final int streamId = random & (CLIENTS_ID_LIMIT - 1);
         return isClientsStreamId(streamId) ? streamId : streamId + REQUESTS_STREAM_ID + 1;
     }
 }

@@ -26,11 +26,10 @@ final class Client implements AutoCloseable
         final TransportDriver driver,
         final TransportConfig config,
         final MemberAddresses members,
-        final String responseHost,
-        final int... ipcMemberIds)
+        final String responseHost)
     {
         this.driver = driver;
-        channels = new ClientChannels(driver, config, members, responseHost, ipcMemberIds);
+        channels = new ClientChannels(driver, config, members, responseHost);
         commands = channels.openCommands();
     }
 

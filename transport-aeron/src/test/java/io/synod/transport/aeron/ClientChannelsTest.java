@@ -132,18 +132,45 @@ class ClientChannelsTest
     }
 
     @Test
-    void requestsAreAnsweredInSharedMemory()
+    void requestsAreAnsweredThroughTheMembersDriver()
     {
         final TransportConfig config = CONFIG.withDriverMode(DriverMode.SHARED);
         final MemberAddresses members = Sockets.members("127.0.0.1", 1);
         try (Member member = new Member(config, members, 0);
             Client client = new Client(
                 TransportDriver.launch(withExternalDriver(config, member.driver.directory()), error -> {}),
-                config, members, "127.0.0.1", 0))
+                config, members, "127.0.0.1"))
         {
-            assertEquals("aeron:ipc", client.channels.responseChannel(0));
             assertNotEquals(client.channels.repliesStreamId(), client.commands.streamId());
             requestsAreAnswered(member, client);
+        }
+    }
+
+    @Test
+    void aNodesOwnClientGetsItsResponsesAtTheMembersPort()
+    {
+        final MemberAddresses members = Sockets.members("127.0.0.1", 2);
+        final Inbox replies = new Inbox();
+        try (Member other = new Member(members, 0);
+            Member own = new Member(members, 1);
+            ClientChannels channels = own.ingress.openOwnClient(members);
+            ResponseLink answers = other.ingress.openResponse(
+                channels.responseChannel(0), channels.repliesStreamId(), CONFIG.answersTermLength()))
+        {
+            final Runnable dutyCycle = () ->
+            {
+                other.doWork();
+                own.doWork();
+                channels.advance();
+                channels.pollReplies(replies::onFrame, Member.LIMIT);
+            };
+            assertEquals(Channels.udp(members.address(1).endpoint()), channels.responseChannel(0));
+            Await.until("requested", dutyCycle, () -> Client.offer(channels.link(0), numbered(1)));
+            Await.until("answered", dutyCycle, () -> Client.offer(answers, numbered(2)));
+            Await.until("arrived", dutyCycle, () -> other.requestsInbox.frames.size() + replies.frames.size() == 2);
+            assertEquals(List.of(1), numbersIn(other.requestsInbox));
+            assertEquals(List.of(2), numbersIn(replies));
+            assertEquals(List.of(), own.requestsInbox.frames);
         }
     }
 
@@ -157,7 +184,7 @@ class ClientChannelsTest
             final CompletableFuture<Void> done = CompletableFuture.runAsync(() ->
             {
                 try (Client client = new Client(
-                    TransportDriver.connect(member.driver.directory(), error -> {}), CONFIG, members, "127.0.0.1", 0))
+                    TransportDriver.connect(member.driver.directory(), error -> {}), CONFIG, members, "127.0.0.1"))
                 {
                     Await.until("sent", client::doWork, () -> client.send(0, frame));
                 }
@@ -321,7 +348,7 @@ class ClientChannelsTest
 
     @ParameterizedTest
     @ValueSource(strings = {
-        "", "aeron:", "aeron:ipc?alias=x", "aeron:ipc ", "AERON:ipc", "aeron-spy:aeron:ipc", "aeron:udp",
+        "", "aeron:", "aeron:ipc?alias=x", "aeron:ipc", "AERON:ipc", "aeron-spy:aeron:ipc", "aeron:udp",
         "aeron:udp?endpoint=", "aeron:udp?endpoint=127.0.0.1", "aeron:udp?endpoint=127.0.0.1:0",
         "aeron:udp?endpoint=127.0.0.1:65536", "aeron:udp?endpoint=127.0.0.1:http", "aeron:udp?endpoint=127.0.0.1:-1",
         "aeron:udp?endpoint=127.0.0.1:40000|term-length=1g", "aeron:udp?endpoint=127.0.0.1:40000|fc=max",
@@ -342,10 +369,10 @@ class ClientChannelsTest
         final MemberAddresses members = Sockets.members("127.0.0.1", 1);
         try (Member member = new Member(members, 0))
         {
-            for (final int streamId : new int[]{ -1, 0, StreamIds.PEERS_STREAM_ID, StreamIds.REQUESTS_STREAM_ID,
-                Channels.ipcRequestsStreamId(members.address(0)) })
+            for (final int streamId :
+                new int[]{ -1, 0, StreamIds.PEERS_STREAM_ID, StreamIds.REQUESTS_STREAM_ID, 1 << 30 })
             {
-                assertNull(member.ingress.openResponse("aeron:ipc", streamId, 1 << 16));
+                assertNull(member.ingress.openResponse("aeron:udp?endpoint=127.0.0.1:40000", streamId, 1 << 16));
             }
             assertTrue(StreamIds.isClientsStreamId(StreamIds.clientsStreamId(0)));
             assertTrue(StreamIds.isClientsStreamId(StreamIds.clientsStreamId(-1)));

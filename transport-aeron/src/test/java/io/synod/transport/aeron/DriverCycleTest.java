@@ -103,7 +103,7 @@ final class DriverCycleTest
     @Test
     void aCommandDoesNotWaitForTheInterval()
     {
-        final long id = sender.aeron().asyncAddSubscription(Channels.IPC, STREAM_ID);
+        final long id = sender.aeron().asyncAddSubscription("aeron:ipc", STREAM_ID);
         Await.until("the driver has answered", this::step, () -> sender.aeron().getSubscription(id) != null);
     }
 

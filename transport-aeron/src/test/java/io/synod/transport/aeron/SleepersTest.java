@@ -10,7 +10,6 @@ import java.net.SocketException;
 import java.nio.channels.DatagramChannel;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 import io.aeron.Publication;
@@ -61,25 +60,6 @@ final class SleepersTest
             thread.join();
         }
         driver.close();
-    }
-
-    /** Later wake-ups are skipped while one is pending, so that one must not depend on the thread's permit. */
-    @Test
-    void aWakeUpSurvivesAnotherParkOfTheThread()
-    {
-        final Sleeper sleeper = new Sleepers().add();
-        sleeper.prepare();
-        assertFalse(sleeper.pollWakeUp());
-        CompletableFuture.runAsync(sleeper::wake).join();
-        // Takes the thread's permit.
-        new Sleeper().sleep(1);
-        final long startNs = System.nanoTime();
-
-        sleeper.sleep(LONG_NS);
-
-        assertTrue(System.nanoTime() - startNs < SOON_NS);
-        assertTrue(sleeper.pollWakeUp());
-        assertFalse(sleeper.pollWakeUp());
     }
 
     private void start(final Runnable action)
@@ -238,26 +218,5 @@ final class SleepersTest
         final DatagramChannel channel = DatagramChannel.open();
         channel.configureBlocking(false);
         return channel.bind(new InetSocketAddress(host, at));
-    }
-
-    @Test
-    void oneOfSeveralWaitsAtTheSocketsForAll()
-    {
-        final Sleepers sleepers = new Sleepers();
-        sleepers.listen(driver.sleeper());
-        final Sleeper first = sleepers.add();
-        final Sleeper second = sleepers.add();
-        first.prepare();
-        start(() ->
-        {
-            second.prepare();
-            second.sleep(LONG_NS);
-            second.cancel();
-            // It was woken, and tells the other one.
-            sleepers.wakeAll();
-        });
-        start(this::send);
-        assertWoken(first);
-        sleepers.wakeAll();
     }
 }

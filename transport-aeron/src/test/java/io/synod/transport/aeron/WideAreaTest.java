@@ -173,8 +173,9 @@ class WideAreaTest
     private void subscribe(final Semaphore permits)
     {
         final int streamId = StreamIds.clientsStreamId(7);
-        subscriber = new FrameSubscriptions(new FrameSubscription(receiverDriver.aeron(),
-            Channels.subscription("127.0.0.1", members.address(1).port(), true), streamId, "option").oldestFirst());
+        subscriber = new FrameSubscriptions(
+            List.of(Channels.subscription("127.0.0.1", members.address(1).port(), true)),
+            channel -> new FrameSubscription(receiverDriver.aeron(), channel, streamId, "option").oldestFirst());
         commands = new GrowingPublication(
             target -> new RenewedPublication(senderDriver.aeron(), HostNames.SYSTEM, target, streamId, 1L << 50),
             Channels.publication("127.0.0.1", link.port(), 1 << 20, CONFIG), permits, clock);
