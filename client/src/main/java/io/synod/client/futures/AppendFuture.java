@@ -58,6 +58,12 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
             LockSupport.parkNanos(this, maxNs);
         }
 
+        /** Ends the {@link #park} of a thread whose outcome has arrived. */
+        default void unpark(final Thread waiter)
+        {
+            LockSupport.unpark(waiter);
+        }
+
         /** Called when the application completes or cancels the future. */
         default void onAbandoned()
         {
@@ -191,7 +197,7 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
         continuation = next;
         if (state instanceof Thread waiter)
         {
-            LockSupport.unpark(waiter);
+            owner.unpark(waiter);
         }
     }
 
@@ -231,7 +237,10 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
             if (STATE.compareAndSet(this, current, next))
             {
                 // A waiter that runs the continuation is awake.
-                LockSupport.unpark(current == Thread.currentThread() ? null : (Thread)current);
+                if (current instanceof Thread waiter && waiter != Thread.currentThread())
+                {
+                    owner.unpark(waiter);
+                }
                 return true;
             }
         }

@@ -34,6 +34,8 @@ final class CallbackThreads implements Callbacks
 
     private final Executor timer;
     private final Queue<Due> settled = new ConcurrentLinkedQueue<>();
+    /** The threads to unpark. A worker empties this before each callback, each sleep and its exit. */
+    private final Queue<Thread> waiters = new ConcurrentLinkedQueue<>();
     private final Set<Worker> workers = ConcurrentHashMap.newKeySet();
     /** The worker that takes new futures; null after an idle period. Any other exits when its callback returns. */
     private final AtomicReference<Worker> current = new AtomicReference<>();
@@ -80,6 +82,36 @@ final class CallbackThreads implements Callbacks
     }
 
     @Override
+    public void unpark(final Thread waiter)
+    {
+        try
+        {
+            waiters.add(waiter);
+        }
+        catch (final OutOfMemoryError ex)
+        {
+            LockSupport.unpark(waiter);
+        }
+        final Worker worker = current.get();
+        if (worker == null || worker.isInCallback)
+        {
+            unparkWaiters();
+        }
+        else if (worker.isIdle)
+        {
+            LockSupport.unpark(worker);
+        }
+    }
+
+    private void unparkWaiters()
+    {
+        for (Thread waiter = waiters.poll(); waiter != null; waiter = waiters.poll())
+        {
+            LockSupport.unpark(waiter);
+        }
+    }
+
+    @Override
     public boolean isInside()
     {
         return workers.contains(Thread.currentThread());
@@ -114,6 +146,7 @@ final class CallbackThreads implements Callbacks
             // The system could not start a thread: the next call tries again.
             workers.remove(next);
             current.set(known);
+            unparkWaiters();
             throw ex;
         }
     }
@@ -160,6 +193,7 @@ final class CallbackThreads implements Callbacks
     private final class Worker extends Thread
     {
         private volatile boolean isIdle;
+        private volatile boolean isInCallback;
         /** Number of futures taken. Written only by this thread. */
         private volatile long taken;
 
@@ -191,7 +225,9 @@ final class CallbackThreads implements Callbacks
             finally
             {
                 workers.remove(this);
-                if (current.compareAndSet(this, null) && !settled.isEmpty())
+                final boolean wasCurrent = current.compareAndSet(this, null);
+                unparkWaiters();
+                if (wasCurrent && !settled.isEmpty())
                 {
                     // An error killed this worker, for example one thrown by the uncaught exception handler.
                     replace(null);
@@ -203,21 +239,26 @@ final class CallbackThreads implements Callbacks
         private void runCallbacks(final Due future)
         {
             taken++;
+            isInCallback = true;
+            unparkWaiters();
             future.runCallbacks();
+            isInCallback = false;
             // Clear the interrupt flag, so that a callback that left it set does not affect the next callback.
             interrupted();
         }
 
-        /** Waits for another future. False if none came. */
+        /** Waits for another future or waiter. False if none came. */
         private boolean awaitMore()
         {
             isIdle = true;
-            if (settled.isEmpty())
+            if (settled.isEmpty() && waiters.isEmpty())
             {
                 LockSupport.parkNanos(this, IDLE_TIMEOUT_NS);
             }
             isIdle = false;
-            return !settled.isEmpty();
+            final boolean hasWaiters = !waiters.isEmpty();
+            unparkWaiters();
+            return hasWaiters || !settled.isEmpty();
         }
     }
 }

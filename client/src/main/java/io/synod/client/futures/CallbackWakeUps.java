@@ -15,9 +15,13 @@ final class CallbackWakeUps
     /** Shorter than the time after which the loop visits a busy task again. */
     static final long MAX_DELAY_NS = 900_000L;
 
+    /** The waiting threads that the loop wakes itself per visit. Each wake-up is a system call. */
+    static final int MAX_WAITERS = 4;
+
     private final Runnable wake;
     private final NanoClock clock;
     private int deferred;
+    private int wokenWaiters;
     private boolean isUrgent;
     private long firstNs;
 
@@ -37,6 +41,12 @@ final class CallbackWakeUps
         isUrgent |= hasCallbacks;
     }
 
+    /** Whether the loop should wake one more thread that waits for a future, or leave that to the callback thread. */
+    boolean tryWakeWaiter()
+    {
+        return wokenWaiters++ < MAX_WAITERS;
+    }
+
     boolean hasDeferred()
     {
         return deferred > 0;
@@ -45,6 +55,7 @@ final class CallbackWakeUps
     /** Call this after each visit. {@code isBackedUp} tells that requests are waiting for callbacks to start. */
     void afterPoll(final boolean isBackedUp)
     {
+        wokenWaiters = 0;
         if (deferred > 0 &&
             (isUrgent || isBackedUp || deferred >= MAX_DEFERRED || clock.nanoTime() - firstNs >= MAX_DELAY_NS))
         {

@@ -2,6 +2,7 @@
 package io.synod.client.futures;
 
 import java.util.concurrent.Executor;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /** Runs the callbacks of futures, in the order in which the futures got their results. Thread-safe. */
@@ -31,6 +32,12 @@ public interface Callbacks
 
     /** Lets a thread run the callbacks of the added futures. */
     void wake();
+
+    /** Unparks a thread soon, on another thread if one is free. No callback delays that. */
+    default void unpark(final Thread waiter)
+    {
+        LockSupport.unpark(waiter);
+    }
 
     /** Whether the caller is a callback, or a thread that runs callbacks. It must then not wait for other callbacks. */
     boolean isInside();

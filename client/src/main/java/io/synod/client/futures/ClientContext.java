@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 
 import io.synod.client.loop.ClientLoop;
 
@@ -91,6 +92,19 @@ final class ClientContext implements AppendFuture.Owner
     public void park(final long maxNs)
     {
         loop.host().park(maxNs);
+    }
+
+    @Override
+    public void unpark(final Thread waiter)
+    {
+        if (loop.isInside() && !wakeUps.tryWakeWaiter())
+        {
+            callbacks.unpark(waiter);
+        }
+        else
+        {
+            LockSupport.unpark(waiter);
+        }
     }
 
     /** Whether a callback waits for a request. Requests must then not wait for callbacks. */

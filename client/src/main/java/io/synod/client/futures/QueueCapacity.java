@@ -205,6 +205,12 @@ final class QueueCapacity implements AppendFuture.Owner
     }
 
     @Override
+    public void unpark(final Thread waiter)
+    {
+        context.unpark(waiter);
+    }
+
+    @Override
     public void onLateCallback()
     {
         context.callbacks.wake();

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
 
 import org.junit.jupiter.api.Test;
@@ -62,6 +64,49 @@ final class CallbackThreadsTest
         assertFalse(slowCallback.isDone());
         release.countDown();
         slowCallback.join();
+    }
+
+    /** Returns once a thread that has parked for good was unparked through {@code threads}. */
+    private static void parkAndUnpark(final CallbackThreads threads) throws InterruptedException
+    {
+        final AtomicBoolean isDue = new AtomicBoolean();
+        final Thread waiter = new Thread(() ->
+        {
+            while (!isDue.get())
+            {
+                LockSupport.park();
+            }
+        });
+        waiter.start();
+        while (waiter.getState() != Thread.State.WAITING)
+        {
+            Thread.yield();
+        }
+        isDue.set(true);
+        threads.unpark(waiter);
+        waiter.join();
+    }
+
+    @Test
+    void aWaiterIsUnparkedWhetherTheThreadIsMissingBlockedOrIdle() throws InterruptedException
+    {
+        final CallbackThreads threads = new CallbackThreads(TimeUnit.MINUTES.toMillis(10));
+        parkAndUnpark(threads);
+
+        final CountDownLatch started = new CountDownLatch(1);
+        final CountDownLatch release = new CountDownLatch(1);
+        threads.add(() ->
+        {
+            started.countDown();
+            awaitQuietly(release);
+        });
+        threads.wake();
+        started.await();
+        parkAndUnpark(threads);
+
+        release.countDown();
+        threads.awaitAll(TimeUnit.MINUTES.toNanos(1));
+        parkAndUnpark(threads);
     }
 
     private static void awaitQuietly(final CountDownLatch latch)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client.futures;
 
+import java.util.stream.IntStream;
+
 import org.agrona.concurrent.CachedNanoClock;
 import org.junit.jupiter.api.Test;
 
@@ -48,6 +50,17 @@ final class CallbackWakeUpsTest
         policy.afterPoll(false);
 
         assertEquals(1, wakeUps);
+    }
+
+    @Test
+    void theLoopWakesOnlyTheFirstWaitersOfEachVisit()
+    {
+        for (int visit = 0; visit < 2; visit++)
+        {
+            assertEquals(
+                CallbackWakeUps.MAX_WAITERS, IntStream.range(0, 100).filter(waiter -> policy.tryWakeWaiter()).count());
+            policy.afterPoll(false);
+        }
     }
 
     @Test
