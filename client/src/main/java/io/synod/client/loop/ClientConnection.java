@@ -287,8 +287,7 @@ public final class ClientConnection
     {
         if (backlog == null)
         {
-            return stream == null || isPaused ? 0 :
-                loop.channels.onRead(stream.poll(commandsHandler, Demultiplexer.FRAGMENT_LIMIT));
+            return stream == null || isPaused ? 0 : stream.poll(commandsHandler, Demultiplexer.FRAGMENT_LIMIT);
         }
         int frames = 0;
         while (backlog.hasNext() && onCommands(backlog.buffer(), backlog.offset(), backlog.length()))

@@ -135,7 +135,6 @@ public final class ClientLoop
         }
         schedule.expireBusy(nowNs);
         workCount += schedule.visitReady(visitor);
-        channels.reportTransfer();
         if (!isUnused && connections.count() == 0 && !schedule.hasReady() && channels.isUnused())
         {
             isUnused = true;

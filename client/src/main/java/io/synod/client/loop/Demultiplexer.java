@@ -136,7 +136,7 @@ final class Demultiplexer
 
     int receive()
     {
-        int received = channels.pollReplies(replies, FRAGMENT_LIMIT) + channels.onRead(receiveShared());
+        int received = channels.pollReplies(replies, FRAGMENT_LIMIT) + receiveShared();
         for (int i = 0; i < polled.size(); i++)
         {
             received += polled.get(i).pollCommands();

@@ -44,12 +44,6 @@ public interface MemberChannels
     /** Begins to open a stream of commands, which is closed before these channels. */
     CommandChannel openCommands();
 
-    /** Called after frames were offered, or many were read, in case another thread has to move the next ones. */
-    default void onTransfer()
-    {
-        // By default, the loop's thread moves them.
-    }
-
     /** Begins to close the channels. */
     CompletableFuture<Void> close();
 }

@@ -23,17 +23,16 @@ import io.synod.transport.client.LinkSink;
 final class OpenChannels
 {
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(500);
-    private static final int MANY_FRAGMENTS = 4;
 
     private final ClientTransport transport;
     private final Runnable wake;
-    private final SharedLink.Traffic traffic = new SharedLink.Traffic();
     private final SharedLink[] links = new SharedLink[Ballot.MAX_MEMBER_ID + 1];
     /** The links for named logs. They are opened when the first connection to a named log is made. */
     private final SharedLink[] namedLinks = new SharedLink[Ballot.MAX_MEMBER_ID + 1];
     private boolean areNamedWanted;
     private boolean areNamedOpen;
     private boolean hasChanged;
+    private boolean isBackPressured;
     private boolean wasServed;
     private boolean wasLost;
     private boolean isBackingOff;
@@ -50,8 +49,8 @@ final class OpenChannels
     {
         this.transport = transport;
         this.wake = wake;
-        Arrays.setAll(links, id -> new SharedLink(traffic));
-        Arrays.setAll(namedLinks, id -> new SharedLink(traffic));
+        Arrays.setAll(links, id -> new SharedLink(this::onBackPressure));
+        Arrays.setAll(namedLinks, id -> new SharedLink(this::onBackPressure));
     }
 
     boolean isOpen()
@@ -169,7 +168,6 @@ final class OpenChannels
             use(namedLinks, members, open::namedLink);
             areNamedOpen = true;
         }
-        reportTransfer();
         final int workCount = open.work();
         for (int id = MemberSet.first(members); id != MemberSet.NOBODY; id = MemberSet.next(members, id))
         {
@@ -191,37 +189,21 @@ final class OpenChannels
     /** Makes the loop visit the current task again in its next step, as after an offer that has failed. */
     void onBackPressure()
     {
-        traffic.isBackPressured = true;
+        isBackPressured = true;
     }
 
     boolean takeBackPressure()
     {
-        final boolean result = traffic.isBackPressured;
-        traffic.isBackPressured = false;
+        final boolean result = isBackPressured;
+        isBackPressured = false;
         return result;
-    }
-
-    /** More fragments may be waiting for buffer space, which the transport notices only when it runs. */
-    int onRead(final int fragments)
-    {
-        traffic.hasTransferred |= fragments >= MANY_FRAGMENTS;
-        return fragments;
-    }
-
-    void reportTransfer()
-    {
-        if (traffic.hasTransferred && isOpen())
-        {
-            traffic.hasTransferred = false;
-            channels.onTransfer();
-        }
     }
 
     int pollReplies(final FrameHandler handler, final int fragmentLimit)
     {
         final int count = channels.pollReplies(handler, fragmentLimit);
         wasServed |= count > 0;
-        return onRead(count);
+        return count;
     }
 
     /** Whether a member has ever responded, also before the channels were reopened. */
@@ -237,7 +219,6 @@ final class OpenChannels
 
     CommandChannel openCommands()
     {
-        traffic.hasTransferred = true;
         return channels.openCommands();
     }
 

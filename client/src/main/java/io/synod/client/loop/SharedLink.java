@@ -14,14 +14,7 @@ import io.synod.transport.client.RequestOrder;
  */
 final class SharedLink implements LinkSink
 {
-    /** What has happened on any link, until the loop resets it. */
-    static final class Traffic
-    {
-        boolean hasTransferred;
-        boolean isBackPressured;
-    }
-
-    private final Traffic traffic;
+    private final Runnable onBackPressure;
     /** Both sinks are null while the channels are closed. */
     private LinkSink sink;
     private LinkSink promptSink;
@@ -30,9 +23,9 @@ final class SharedLink implements LinkSink
     private int maxWholeLength;
     private String responseChannel;
 
-    SharedLink(final Traffic traffic)
+    SharedLink(final Runnable onBackPressure)
     {
-        this.traffic = traffic;
+        this.onBackPressure = onBackPressure;
     }
 
     @Override
@@ -50,8 +43,10 @@ final class SharedLink implements LinkSink
         final boolean isOffered = RequestOrder.isFirst(head, 0) ?
             offerOnBoth(head, headLength, body, bodyOffset, bodyLength) :
             (RequestOrder.isOrdered(head, 0) ? sink : promptSink).offer(head, headLength, body, bodyOffset, bodyLength);
-        traffic.hasTransferred |= isOffered;
-        traffic.isBackPressured |= !isOffered && isConnected();
+        if (!isOffered && isConnected())
+        {
+            onBackPressure.run();
+        }
         return isOffered;
     }
 

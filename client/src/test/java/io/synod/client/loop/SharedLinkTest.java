@@ -20,7 +20,7 @@ class SharedLinkTest
     @Test
     void retriesOfAConnectDoNotFloodTheStreamOfCommands()
     {
-        final SharedLink link = new SharedLink(new SharedLink.Traffic());
+        final SharedLink link = new SharedLink(() -> {});
         link.use((head, headLength, body, offset, length) -> ++copies > 0,
             (head, headLength, body, offset, length) -> hasSpace);
         final RequestEncoder requests = new RequestEncoder(new ClientIdentity(1, 0), 0, 7, link);

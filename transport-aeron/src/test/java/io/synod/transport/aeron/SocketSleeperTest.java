@@ -27,7 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Each sleep here is so long that the test fails if nobody ends it. */
-final class SleepersTest
+final class SocketSleeperTest
 {
     private static final long LONG_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long SOON_NS = TimeUnit.SECONDS.toNanos(20);
