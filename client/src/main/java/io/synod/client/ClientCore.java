@@ -218,7 +218,7 @@ public final class ClientCore extends MemberCore
 
     public int work()
     {
-        if (idle.poll(commands.firstRequestId(), nowNs))
+        if (idle.poll(commands.firstRequestId() + queries.askedCount(), nowNs))
         {
             trim();
         }
@@ -315,10 +315,11 @@ public final class ClientCore extends MemberCore
         return commands.bufferLength();
     }
 
-    /** Frees the buffer for commands, if it is large and empty. {@link #work} does that after an idle second. */
+    /** Frees the buffers for requests, if they are large and empty. {@link #work} does that after an idle second. */
     public void trim()
     {
         commands.trim();
+        queries.trim();
     }
 
     public QueryCore queries()

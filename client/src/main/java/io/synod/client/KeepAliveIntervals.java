@@ -18,16 +18,15 @@ final class KeepAliveIntervals
     private static final long SPREAD = 0x9E3779B97F4A7C15L;
 
     /**
-     * Like {@link #SHARED_INTERVAL_NS}, but for named logs. It is longer, because each keep-alive makes the member wake
-     * a different log.
+     * Like {@link #SHARED_INTERVAL_NS}, but for <i>sparse</i> keep-alives. Named logs have those, because each makes
+     * the member wake a different log. So do subscriptions, which notice a failed member by its stream of commands.
      */
-    private static final long NAMED_INTERVAL_NS = 4_000_000L;
-
+    private static final long SPARSE_INTERVAL_NS = 4_000_000L;
     private static final long FIRST_SEARCH_INTERVAL_NS = 4_000_000L;
 
     private final MemberLinks links;
     private final ClientTimes times;
-    private final long sharedIntervalNs;
+    private boolean isSparse;
     /** The session timeout that a member has reported; 0 before the first report. */
     private long sessionTimeoutNs;
 
@@ -35,7 +34,12 @@ final class KeepAliveIntervals
     {
         this.links = links;
         this.times = times;
-        sharedIntervalNs = links.isNamedLog() ? NAMED_INTERVAL_NS : SHARED_INTERVAL_NS;
+        isSparse = links.isNamedLog();
+    }
+
+    void makeSparse()
+    {
+        isSparse = true;
     }
 
     void sessionTimeoutNs(final long timeoutNs)
@@ -46,6 +50,7 @@ final class KeepAliveIntervals
     /** The time added to the keep-alive interval for a member. */
     private long addedNs(final int memberId)
     {
+        final long sharedIntervalNs = isSparse ? SPARSE_INTERVAL_NS : SHARED_INTERVAL_NS;
         return extensionTo(Math.max(links.sharers() * sharedIntervalNs, links.quietNs(memberId)));
     }
 
@@ -71,18 +76,18 @@ final class KeepAliveIntervals
         // Until a member has responded, the other intervals do not grow with the number of clients. Hundreds of new
         // clients would then flood members that are already too slow to respond.
         final long limitNs = Math.max(hasLeader ? memberTimeoutNs(memberId) : connectIntervalNs(memberId),
-            sessionTimeoutNs == 0 ? links.sharers() * NAMED_INTERVAL_NS : 0);
+            sessionTimeoutNs == 0 ? links.sharers() * SPARSE_INTERVAL_NS : 0);
         return Math.min(Math.max(firstNs, Math.max(connectingNs / 4, links.quietNs(memberId) / 2)), limitNs);
     }
 
     /**
-     * Returns whether a keep-alive is due. For named logs and on a congested path, all keep-alives fall due at the same
+     * Returns whether a keep-alive is due. Sparse ones, and all on a congested path, fall due at the same
      * moments, so that they share datagrams and wake the threads only once.
      */
     boolean isKeepAliveDue(final int memberId, final long sentNs, final long nowNs)
     {
         final long intervalNs = times.keepAliveIntervalNs() + addedNs(memberId);
-        return links.isNamedLog() || links.quietNs(memberId) > 0 ?
+        return isSparse || links.quietNs(memberId) > 0 ?
             Math.floorDiv(nowNs, intervalNs) != Math.floorDiv(sentNs, intervalNs) : nowNs - sentNs >= intervalNs;
     }
 
@@ -96,12 +101,12 @@ final class KeepAliveIntervals
     }
 
     /**
-     * Returns the time to record for a keep-alive that was just sent. Except for named logs, it includes jitter, so
+     * Returns the time to record for a keep-alive that was just sent. Unless they are sparse, it includes jitter, so
      * that clients that connected together drift apart.
      */
     long keepAliveSentNs(final long nowNs)
     {
-        final long spreadNs = extensionTo(links.sharers() * sharedIntervalNs) / 2;
-        return links.isNamedLog() ? nowNs : nowNs - (nowNs * SPREAD >>> Integer.SIZE) % (spreadNs + 1);
+        final long spreadNs = extensionTo(links.sharers() * SHARED_INTERVAL_NS) / 2;
+        return isSparse ? nowNs : nowNs - (nowNs * SPREAD >>> Integer.SIZE) % (spreadNs + 1);
     }
 }

@@ -62,6 +62,12 @@ public final class Members
         isAdministrator = true;
     }
 
+    /** Marks this as a subscription's connection, of which a process may have hundreds that are idle. */
+    public void asReader()
+    {
+        intervals.makeSparse();
+    }
+
     boolean isAdministrator()
     {
         return isAdministrator;

@@ -22,6 +22,7 @@ public final class QueryCore
 {
     private static final int MAX_WAITING = 1 << PendingQuery.INDEX_BITS;
 
+    private static final int KEPT_QUERIES = 16;
     private static final long ALL = -1;
 
     /** After this many retry intervals a query is resent, even if the member is busy sending long answers. */
@@ -151,6 +152,22 @@ public final class QueryCore
     {
         query.trim();
         spare.add(query);
+    }
+
+    /** The number of queries that were ever asked. */
+    long askedCount()
+    {
+        return lastId;
+    }
+
+    /** Frees the objects that a burst of queries has left, if none is in use. */
+    void trim()
+    {
+        if (spare.size() == queries.size() && queries.size() > KEPT_QUERIES)
+        {
+            queries.clear();
+            spare.clear();
+        }
     }
 
     void onTime(final long now, final AnswerHandler answerHandler)

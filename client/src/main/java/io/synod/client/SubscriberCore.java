@@ -76,6 +76,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     {
         super(links, times);
         this.handler = handler;
+        members.asReader();
         truncations = new Truncations(members, times.memberTimeoutNs());
         watch = new FeedWatch(links, times.memberTimeoutNs());
         nextSequence = fromSequence;
@@ -260,9 +261,10 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     }
 
     /**
-     * Called when a frame was dropped because the application is slow, which happens only with a member of 1.1.0: it
-     * ignores credit on the main log. Stops that member, until the application has taken the frames before the gap.
+     * This happens only with a member of 1.1.0, which ignores credit on the main log. Stops that member, until the
+     * application has taken the frames before the gap.
      */
+    @Override
     public void onOverflow()
     {
         unsubscribe();

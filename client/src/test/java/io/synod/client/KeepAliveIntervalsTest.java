@@ -43,6 +43,20 @@ final class KeepAliveIntervalsTest
     }
 
     @Test
+    void manySubscriptionsShareOneKeepAliveInFourMilliseconds()
+    {
+        final Said links = new Said();
+        links.sharers = 500;
+        final KeepAliveIntervals intervals = new KeepAliveIntervals(links, ClientTimes.defaults());
+        intervals.sessionTimeoutNs(TimeUnit.SECONDS.toNanos(10));
+        assertTrue(intervals.isKeepAliveDue(0, 0, TimeUnit.MILLISECONDS.toNanos(200)));
+
+        intervals.makeSparse();
+        assertFalse(intervals.isKeepAliveDue(0, 0, TimeUnit.SECONDS.toNanos(2) - 1));
+        assertTrue(intervals.isKeepAliveDue(0, 0, TimeUnit.SECONDS.toNanos(2)));
+    }
+
+    @Test
     void manyUnansweredConnectionsSlowDownToTheRateOfKeepAlives()
     {
         assertEquals(150, searchIntervalMs(600, 0));

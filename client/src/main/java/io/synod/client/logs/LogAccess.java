@@ -186,7 +186,7 @@ public sealed class LogAccess permits NamedLogAccess
             connector.futures::execute, connector::remove));
     }
 
-    /** A filtered subscription shares its stream with no other. */
+    /** A filtered subscription shares its source with no other. */
     private SharedSources sourcesFor(final SubjectFilter filter)
     {
         return filter == null ? sources : newSources(filter);

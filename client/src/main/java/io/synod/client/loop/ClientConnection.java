@@ -269,6 +269,10 @@ public final class ClientConnection
             backlog.claimed().putBytes(at, buffer, offset, length);
             backlog.publish();
         }
+        else
+        {
+            commandsInbox.onOverflow();
+        }
     }
 
     /** Leaves further frames in a dedicated stream, which applies back pressure to the member. */

@@ -16,7 +16,7 @@ import io.synod.transport.client.SubscriptionCredit;
 /**
  * Tracks a loop's connections, and passes each received frame to its connection.
  * <p>
- * Members send commands to all subscriptions to named logs on a single <i>shared stream</i>. Each frame leaves it
+ * Members send commands to all subscriptions with credit on a single <i>shared stream</i>. Each frame leaves it
  * immediately, so that a slow subscriber delays no other. Flow control credit limits what a connection has to keep.
  */
 final class Demultiplexer
@@ -41,7 +41,7 @@ final class Demultiplexer
     private final List<ClientConnection> polled = new ArrayList<>();
     private final FrameHandler replies = this::onReply;
     private final ControlledFrameHandler sharedCommands = this::onSharedCommands;
-    /** Null until the first subscription to a named log, and while the channels are closed. */
+    /** Null until the first subscription with credit, and while the channels are closed. */
     private CommandChannel sharedStream;
     private int sharedSubscriptions;
 

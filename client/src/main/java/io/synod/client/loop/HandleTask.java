@@ -2,7 +2,6 @@
 package io.synod.client.loop;
 
 import java.lang.invoke.VarHandle;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 import org.agrona.LangUtil;
@@ -10,8 +9,6 @@ import org.agrona.LangUtil;
 /** The loop's side of an appender, querier or subscription. Any thread may call the methods that are not protected. */
 public abstract class HandleTask extends LoopTask
 {
-    private static final long MAX_PARK_NS = TimeUnit.SECONDS.toNanos(1);
-
     /** Null for the main log. */
     protected final LogRoute route;
 
@@ -86,7 +83,7 @@ public abstract class HandleTask extends LoopTask
         {
             return 0;
         }
-        return loop.host().runsOnCallers() ? CallerHost.MAX_PARK_NS : MAX_PARK_NS;
+        return loop.host().runsOnCallers() ? CallerHost.MAX_PARK_NS : Long.MAX_VALUE;
     }
 
     final void endWait()

@@ -33,6 +33,8 @@ public final class RemoteSubscription extends CommandSource
     private final SubjectBuffer withSubject = new SubjectBuffer();
     private final LoopHost host;
     private boolean isPaused;
+    /** The task's count of changes before the last poll. */
+    private volatile int seenChanges;
 
     /** Begins to connect. {@code fromSequence} is at least 1; {@code formation} is as for {@link Opener}. */
     public RemoteSubscription(
@@ -62,6 +64,10 @@ public final class RemoteSubscription extends CommandSource
         {
             host.poll();
             task.refuseIfFailed();
+            if (seenChanges != task.changes)
+            {
+                seenChanges = task.changes;
+            }
             // Read the obstacle first. The commands before it are then in the ring.
             final SubscriberTask.Obstacle obstacle = task.obstacle;
             final int delivered = deliver(limit);
@@ -157,7 +163,8 @@ public final class RemoteSubscription extends CommandSource
     public long beginWait(final long nowNs)
     {
         final long waitNs = task.beginWait();
-        return ring.isEmpty() && task.obstacle == SubscriberTask.Obstacle.NONE ? waitNs : 0;
+        return ring.isEmpty() && task.obstacle == SubscriberTask.Obstacle.NONE && task.changes == seenChanges ?
+            waitNs : 0;
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.synod.protocol.MemberSet;
 import io.synod.support.QueueMemory;
 import io.synod.support.SubjectBuffer;
 import io.synod.support.SubjectFilter;
+import io.synod.transport.client.SubscriptionCredit;
 
 /**
  * The loop's side of a {@link RemoteSubscription}. Its core delivers commands into a ring. While the ring is full, the
@@ -49,6 +50,8 @@ final class SubscriberTask extends HandleTask
     volatile boolean isAccepted;
     volatile Obstacle obstacle = Obstacle.NONE;
     volatile long firstSequence;
+    /** Grows after each change of the state above. */
+    volatile int changes;
     volatile Runnable onArrival = () -> {};
 
     private final SubjectFilter filter;
@@ -63,6 +66,7 @@ final class SubscriberTask extends HandleTask
     /** The position at the last check of {@link #blockage}. */
     private long watchedSequence;
     private long deliveredNs;
+    private boolean wasAccepted;
     /** Whether the waiting threads must be woken at the end of the visit. */
     private boolean hasNews;
 
@@ -77,7 +81,8 @@ final class SubscriberTask extends HandleTask
     private void connect(final long nowNs)
     {
         loop.connect(this, route);
-        connection.openCommands(route == null ? ClientConnection.Stream.REUSED : ClientConnection.Stream.SHARED);
+        connection.openCommands(SubscriptionCredit.appliesTo(route != null, filter) ?
+            ClientConnection.Stream.SHARED : ClientConnection.Stream.REUSED);
         final int[] memberIds = connection.links().memberIds();
         final int preferred = memberIds.length == 0 ?
             Members.NOBODY : memberIds[(int)Long.remainderUnsigned(connection.seed(), memberIds.length)];
@@ -202,11 +207,14 @@ final class SubscriberTask extends HandleTask
         deliveredNs = hasNews ? nowNs : deliveredNs;
         // Publish an obstacle after the commands before it.
         final Obstacle found = findObstacle();
-        if (obstacle != found || isServed != core.isServed())
+        if (obstacle != found || isServed != core.isServed() || wasAccepted != isAccepted)
         {
+            wasAccepted = isAccepted;
             firstSequence = core.firstSequence();
             isServed = core.isServed();
             obstacle = found;
+            final int next = changes + 1;
+            changes = next;
             hasNews = true;
         }
         if (hasNews)

@@ -205,7 +205,9 @@ final class SharedSource implements CommandHandler
     {
         reader.waiter = Thread.currentThread();
         // Ask the source first: commands leave it before they reach the ring.
-        final long waitNs = source.beginWait(nowNs);
+        final long sourceNs = source.beginWait(nowNs);
+        // Only a poll frees the ring's memory.
+        final long waitNs = ring.first() == ring.end() ? sourceNs : Math.min(sourceNs, IDLE_NS);
         // Do not spin while another thread takes the commands: it may need this core.
         return hasNews(reader) ? 0 : isTaken.get() ? Math.max(waitNs, TAKEN_WAIT_NS) : waitNs;
     }

@@ -15,6 +15,12 @@ public interface CommandsInbox
      */
     boolean onCommands(int memberId, long subscriptionId, CommandsPart part);
 
+    /** Called when a frame was dropped, because too many declined frames wait before it. */
+    default void onOverflow()
+    {
+        // Only a stream that several inboxes share drops frames.
+    }
+
     /** Called when a subscription is idle or has ended; see {@link CommandsOutbox#sendFeedState}. */
     void onFeedState(int memberId, long subscriptionId, long nextSequence, int refusal);
 
