@@ -45,6 +45,7 @@ class IdleHandlesTest
 {
     private static final int BURST = 4000;
     private static final int LENGTH = 1000;
+    private static final long WITHOUT_TIMER_NS = TimeUnit.MILLISECONDS.toNanos(4);
 
     @TempDir
     private Path directory;
@@ -171,7 +172,7 @@ class IdleHandlesTest
         for (final OrderedLog log : List.of(bus.log(side), bus.log(side).filter("b")))
         {
             long leastNs = Long.MAX_VALUE;
-            for (int round = 0; round < 2000 && leastNs >= TimeUnit.MILLISECONDS.toNanos(1); round++)
+            for (int round = 0; round < 2000 && leastNs >= WITHOUT_TIMER_NS; round++)
             {
                 final long startNs = System.nanoTime();
                 try (Listener listener = log.listen(Start.now(), Bus.IGNORE))
@@ -180,7 +181,7 @@ class IdleHandlesTest
                 }
                 leastNs = Math.min(leastNs, System.nanoTime() - startNs);
             }
-            assertTrue(leastNs < TimeUnit.MILLISECONDS.toNanos(4), "the fastest round took " + leastNs + " ns");
+            assertTrue(leastNs < WITHOUT_TIMER_NS, "the fastest round took " + leastNs + " ns");
         }
     }
 

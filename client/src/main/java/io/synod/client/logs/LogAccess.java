@@ -2,6 +2,7 @@
 package io.synod.client.logs;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 
 import io.synod.Appender;
@@ -37,6 +38,7 @@ public sealed class LogAccess permits NamedLogAccess
     final LogConnector connector;
     private final SharedSources sources = newSources(null);
     private final OwnSessions sessions = new OwnSessions();
+    private final AtomicReference<LogFutures> spareLookups = new AtomicReference<>();
 
     LogAccess(final LogConnector connector)
     {
@@ -141,6 +143,20 @@ public sealed class LogAccess permits NamedLogAccess
     {
         refuseIfGone();
         return connector.futures.newChild(task -> purpose.apply(connect(task)), LogConnector.LINGER_NS);
+    }
+
+    /** As {@link #newCalls}, for a {@link StartLookup}. The last one's connection saves a round trip. */
+    LogFutures takeLookups()
+    {
+        refuseIfGone();
+        final LogFutures spare = spareLookups.getAndSet(null);
+        return spare != null ? spare : newCalls(RemoteClient::asLookup);
+    }
+
+    /** Keeps futures without a call for the next lookup. Returns false if the caller must close them instead. */
+    boolean offerLookups(final LogFutures lookups)
+    {
+        return spareLookups.compareAndSet(null, lookups);
     }
 
     /** Returns a factory for subscriptions whose start must be looked up. Throws if the log may not be read. */

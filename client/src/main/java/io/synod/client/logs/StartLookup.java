@@ -19,7 +19,6 @@ import io.synod.client.futures.FutureClient;
 import io.synod.client.futures.LogFutures;
 import io.synod.client.loop.AdminCall;
 import io.synod.client.loop.ClientLoop;
-import io.synod.client.loop.RemoteClient;
 import io.synod.client.loop.WaitCause;
 import io.synod.failure.Reason;
 import io.synod.protocol.ConfigException;
@@ -29,11 +28,13 @@ import io.synod.transport.client.StartFound;
 /** Looks up where a subscription starts, blocking. All its requests share one connection and one deadline. */
 final class StartLookup implements AutoCloseable
 {
+    private final LogAccess access;
     private final ClientLoop loop;
     private final LogFutures calls;
     private final Start start;
     private final Duration timeout;
     private final long beganNs;
+    private boolean isWaiting;
 
     /** One request, which runs on the loop. */
     @FunctionalInterface
@@ -45,8 +46,9 @@ final class StartLookup implements AutoCloseable
 
     StartLookup(final LogAccess access, final Start start, final Duration timeout)
     {
+        this.access = access;
         loop = access.connector.loop;
-        calls = access.newCalls(RemoteClient::asLookup);
+        calls = access.takeLookups();
         this.start = start;
         this.timeout = timeout;
         beganNs = loop.nanoTime();
@@ -118,6 +120,7 @@ final class StartLookup implements AutoCloseable
             {
                 throw new InterruptedException();
             }
+            isWaiting = true;
             final FutureClient client = calls.client();
             final CompletableFuture<Void> over = client.call(call);
             if (!loop.await(over, timeout.toNanos() - (loop.nanoTime() - beganNs)))
@@ -125,6 +128,7 @@ final class StartLookup implements AutoCloseable
                 throw timedOut(client.waitCause());
             }
             over.get();
+            isWaiting = false;
         }
         catch (final InterruptedException ex)
         {
@@ -158,6 +162,9 @@ final class StartLookup implements AutoCloseable
     @Override
     public void close()
     {
-        calls.close();
+        if (isWaiting || !access.offerLookups(calls))
+        {
+            calls.close();
+        }
     }
 }
