@@ -243,28 +243,12 @@ public final class TransportDriver implements AutoCloseable
     /** The second half of {@link #doWork}: sends the frames that have been offered, and does everything else. */
     public int send()
     {
-        return sendOffered() + workForClient();
+        final int work = cycle == null || !driverAgent.invoker().isRunning() ? 0 : cycle.send();
+        return work + workForClient();
     }
 
-    private int sendOffered()
-    {
-        return cycle == null || !driverAgent.invoker().isRunning() ? 0 : cycle.send();
-    }
-
-    /**
-     * Like {@link #doWork}, but does not handle the driver's events. Other threads may offer
-     * frames meanwhile, as long as each publication has one user at a time.
-     */
-    public int drive()
-    {
-        return receive() + sendOffered();
-    }
-
-    /**
-     * Handles the driver's events. It closes all streams if the driver has dropped this client, so no other thread may
-     * use a stream during this call.
-     */
-    public int workForClient()
+    /** Handles the driver's events. It closes all streams if the driver has dropped this client. */
+    private int workForClient()
     {
         final int work = takeEvents();
         boolean isInterrupted = false;
