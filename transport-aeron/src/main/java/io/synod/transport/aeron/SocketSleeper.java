@@ -9,7 +9,6 @@ import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 
 import org.agrona.CloseHelper;
 
@@ -23,11 +22,7 @@ import io.synod.transport.driver.SocketWatcher;
  */
 final class SocketSleeper extends Sleeper implements SocketWatcher, AutoCloseable
 {
-    /** Held by the thread that is sleeping on {@link #selector}. */
-    private final ReentrantLock selecting = new ReentrantLock();
     private final Selector selector = open();
-    /** A second selector for readiness checks, which must not consume a wake-up meant for a sleeping thread. */
-    private final Selector arrivals = open();
     /** Whether a sleep or {@link #pollWakeUp} has just updated the readiness flags. */
     private boolean hasJustSlept;
     private volatile boolean isWoken = true;
@@ -39,7 +34,6 @@ final class SocketSleeper extends Sleeper implements SocketWatcher, AutoCloseabl
         {
             final ReadyFlag flag = new ReadyFlag();
             socket.register(selector, SelectionKey.OP_READ, flag);
-            socket.register(arrivals, SelectionKey.OP_READ, flag);
             return flag;
         }
         catch (final IOException ex)
@@ -56,7 +50,7 @@ final class SocketSleeper extends Sleeper implements SocketWatcher, AutoCloseabl
     {
         if (!hasJustSlept && !isPrepared())
         {
-            select(arrivals, 0);
+            select(0);
         }
         hasJustSlept = false;
     }
@@ -68,7 +62,7 @@ final class SocketSleeper extends Sleeper implements SocketWatcher, AutoCloseabl
         {
             return true;
         }
-        hasJustSlept = select(arrivals, 0) > 0;
+        hasJustSlept = select(0) > 0;
         return hasJustSlept;
     }
 
@@ -97,41 +91,17 @@ final class SocketSleeper extends Sleeper implements SocketWatcher, AutoCloseabl
     @Override
     public void forgetClosed()
     {
-        select(arrivals, 0);
-        if (selecting.tryLock())
-        {
-            try
-            {
-                select(selector, 0);
-            }
-            finally
-            {
-                selecting.unlock();
-            }
-        }
-        else
-        {
-            // The sleeping thread deregisters them when it wakes up.
-            selector.wakeup();
-        }
+        // The selection would consume a wake-up, so the thread must announce its sleep again.
+        cancel();
+        select(0);
     }
 
     /** Rounds the timeout down to whole milliseconds, with a minimum of one. */
     @Override
     public void sleep(final long maxNs)
     {
-        selecting.lock();
-        try
-        {
-            select(selector, Math.max(1, TimeUnit.NANOSECONDS.toMillis(maxNs)));
-            // The next listen() skips its check. If another thread runs the media driver, this may delay a datagram by
-            // one iteration.
-            hasJustSlept = true;
-        }
-        finally
-        {
-            selecting.unlock();
-        }
+        select(Math.max(1, TimeUnit.NANOSECONDS.toMillis(maxNs)));
+        hasJustSlept = true;
     }
 
     private static void onReady(final SelectionKey key)
@@ -151,7 +121,7 @@ final class SocketSleeper extends Sleeper implements SocketWatcher, AutoCloseabl
         }
     }
 
-    private static int select(final Selector selector, final long maxMs)
+    private int select(final long maxMs)
     {
         try
         {
@@ -178,6 +148,6 @@ final class SocketSleeper extends Sleeper implements SocketWatcher, AutoCloseabl
     @Override
     public void close()
     {
-        CloseHelper.closeAll(selector, arrivals);
+        CloseHelper.close(selector);
     }
 }

@@ -10,6 +10,7 @@ import java.net.SocketException;
 import java.nio.channels.DatagramChannel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 import io.aeron.Publication;
@@ -208,9 +209,21 @@ final class SocketSleeperTest
     void lookingForDatagramsTakesNobodysCall()
     {
         final Sleeper sleeper = driver.sleeper();
-        sleeper.unpark(Thread.currentThread());
+        sleeper.prepare();
+        CompletableFuture.runAsync(sleeper::wake).join();
         driver.doWork();
         assertWoken(sleeper);
+    }
+
+    @Test
+    void closingASocketCancelsAnAnnouncedSleep()
+    {
+        try (SocketSleeper sleeper = new SocketSleeper())
+        {
+            sleeper.prepare();
+            sleeper.forgetClosed();
+            assertFalse(sleeper.isPrepared(), "a wake-up may have been consumed");
+        }
     }
 
     private DatagramChannel open(final int at) throws IOException
