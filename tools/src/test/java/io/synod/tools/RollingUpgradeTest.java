@@ -59,6 +59,7 @@ final class RollingUpgradeTest
     private final List<Process> clients = new ArrayList<>();
     private Processes processes;
     private String released;
+    private String durability = "flushed";
     private int lines;
 
     @BeforeEach
@@ -116,9 +117,11 @@ final class RollingUpgradeTest
     @Test
     void theClientInAnUpgradedFollowerAppendsUnderEachLeader() throws Exception
     {
+        // With a slow fsync, the leader would rightly keep acknowledging.
+        durability = "written";
         IntStream.range(1, MEMBERS).forEach(id -> members[id] = processes.startWith(released, "old" + id, node(id)));
         try (SynodNode node = Steady.of(SynodNode.builder(0, addresses, directory.resolve("member0"))::option)
-            .option("segmentLength", "4m").namedLogs().start())
+            .option("segmentLength", "4m").option("durability", durability).namedLogs().start())
         {
             Processes.awaitResult(run -> run.exitCode() == 0, with("doctor"));
             appendOn(node, 1);
@@ -275,7 +278,8 @@ final class RollingUpgradeTest
     private String[] node(final int id)
     {
         return Steady.arguments(with("node", "--id", Integer.toString(id), "--set", "segmentLength=4m",
-            "--set", "namedLogs=true", "--dir", directory.resolve("member" + id).toString()));
+            "--set", "durability=" + durability, "--set", "namedLogs=true",
+            "--dir", directory.resolve("member" + id).toString()));
     }
 
     private String[] with(final String... command)
