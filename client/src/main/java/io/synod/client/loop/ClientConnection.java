@@ -56,6 +56,8 @@ public final class ClientConnection
     /** The frames from the shared stream that the inbox has not taken yet. */
     private RecordRing backlog;
     private boolean isPaused;
+    /** When a frame from the shared stream has last led to a visit. */
+    private long frameNs = Long.MIN_VALUE / 2;
 
     ClientConnection(final ClientLoop loop, final LoopTask task, final LogRoute route)
     {
@@ -261,6 +263,7 @@ public final class ClientConnection
     {
         if (backlog == null || backlog.isEmpty() && onCommands(buffer, offset, length))
         {
+            frameNs = loop.nowNs;
             return;
         }
         if (backlog.waitingBytes() < MAX_BACKLOG)
@@ -273,6 +276,12 @@ public final class ClientConnection
         {
             commandsInbox.onOverflow();
         }
+    }
+
+    /** Whether the last frame on the shared stream is about as recent as a keep-alive must be. */
+    boolean hasRecentFrame()
+    {
+        return loop.nowNs - frameNs < loop.times().keepAliveIntervalNs() * 5 / 4;
     }
 
     /** Leaves further frames in a dedicated stream, which applies back pressure to the member. */

@@ -126,7 +126,7 @@ public final class ClientLoop
             workCount += channels.isOpen() ? connections.receive() : 0;
             if (schedule.claimSweep(nowNs, connections.count()))
             {
-                connections.markAllReady();
+                connections.sweep();
             }
         }
         catch (final Throwable ex)

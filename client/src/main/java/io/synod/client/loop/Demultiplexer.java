@@ -31,6 +31,7 @@ final class Demultiplexer
     private static final int ALL_WINDOWS = 16 << 20;
     /** The maximum number of polls per {@link #receiveShared}. Each poll reads from only one member. */
     private static final int MAX_POLLS = 16;
+    private static final int MANY_SUBSCRIPTIONS = 100;
 
     final SpareStreams spares = new SpareStreams();
 
@@ -108,6 +109,18 @@ final class Demultiplexer
         for (final ClientConnection connection : connections.values())
         {
             schedule.markReady(connection.task);
+        }
+    }
+
+    /** Makes all connections check their timers. Many subscriptions leave that to the visits for their heartbeats. */
+    void sweep()
+    {
+        for (final ClientConnection connection : connections.values())
+        {
+            if (sharedSubscriptions < MANY_SUBSCRIPTIONS || !connection.hasRecentFrame())
+            {
+                schedule.markReady(connection.task);
+            }
         }
     }
 
