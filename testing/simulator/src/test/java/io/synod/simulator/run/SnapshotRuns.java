@@ -90,6 +90,8 @@ public final class SnapshotRuns
                 final SimMember leader = run.awaitLeader();
                 final SimMember member = run.next(leader);
                 run.pass(100 * MS);
+                // Otherwise the member would get the leader's vote, and decide the slot.
+                leader.disk.slow(20 * MS);
                 final long slot = run.propose(leader, 1);
                 run.await("the oldest file has an undecided slot", () ->
                     member.replica().view().acceptedThrough() == slot);
