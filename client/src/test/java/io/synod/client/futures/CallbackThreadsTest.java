@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
 
 import org.junit.jupiter.api.Test;
@@ -66,24 +64,30 @@ final class CallbackThreadsTest
         slowCallback.join();
     }
 
-    /** Returns once a thread that has parked for good was unparked through {@code threads}. */
+    /** Returns once a thread that waits for a future was unparked through {@code threads}. */
     private static void parkAndUnpark(final CallbackThreads threads) throws InterruptedException
     {
-        final AtomicBoolean isDue = new AtomicBoolean();
-        final Thread waiter = new Thread(() ->
+        final AppendFuture<Long> future = new AppendFuture<>(new AppendFuture.Owner()
         {
-            while (!isDue.get())
+            @Override
+            public void onCallbacks(final int answerLength)
             {
-                LockSupport.park();
+                throw new AssertionError("the future has no callbacks");
             }
-        });
+
+            @Override
+            public void unpark(final Thread waiter)
+            {
+                threads.unpark(waiter);
+            }
+        }, () -> WaitCause.NONE);
+        final Thread waiter = new Thread(future::join);
         waiter.start();
-        while (waiter.getState() != Thread.State.WAITING)
+        while (waiter.getState() != Thread.State.TIMED_WAITING)
         {
             Thread.yield();
         }
-        isDue.set(true);
-        threads.unpark(waiter);
+        future.settle(1L, null);
         waiter.join();
     }
 
