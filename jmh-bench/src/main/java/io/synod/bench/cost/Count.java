@@ -12,6 +12,8 @@ public enum Count
     WAKE_UPS("Wake-ups"),
     /** The datagrams and TCP segments sent. A burst that the device would divide counts as its parts. */
     DATAGRAMS("Datagrams"),
+    /** The iterations of a Synod member's replica thread, with or without work. NaN for other processes. */
+    DUTY_CYCLES("Duty cycles"),
     /** The bytes that the process's threads have sent to the disk, as in an fsync. Kernel threads are left out. */
     DISK_BYTES("Disk bytes"),
     /** The calls of fsync, fdatasync and msync. */

@@ -4,13 +4,14 @@ package io.synod.bench.cost;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 
 import io.synod.bench.load.Child;
 import io.synod.bench.load.RunFailure;
 import io.synod.testkit.JavaProcess;
 
-/** Counts for one process and one period. The kernel does the counting. */
+/** Counts for one process and one period. The kernel does most of the counting. */
 public final class Meter implements AutoCloseable
 {
     /** perf fails if a thread exits while it attaches. */
@@ -20,17 +21,20 @@ public final class Meter implements AutoCloseable
     private final Tracepoints tracepoints;
     private final Child target;
     private final LongSupplier progress;
+    private final DoubleSupplier dutyCycles;
     private Process perf;
     private long commandsBefore;
     private long commandsAfter;
     private Counts before;
     private Counts after;
 
-    /** Attaches to a process, without counting yet. {@code progress} returns the number of commands so far. */
-    public Meter(final Child target, final Device device, final LongSupplier progress) throws IOException
+    /** Attaches to a process, without counting yet. The suppliers return the commands and duty cycles so far. */
+    public Meter(final Child target, final Device device, final LongSupplier progress, final DoubleSupplier dutyCycles)
+        throws IOException
     {
         this.target = target;
         this.progress = progress;
+        this.dutyCycles = dutyCycles;
         tracepoints = new Tracepoints(System.getProperty("os.arch"), device.filter());
         // The first call loads classes in the process.
         target.allocated();
@@ -90,6 +94,7 @@ public final class Meter implements AutoCloseable
     private Counts totals()
     {
         return new Counts(Map.of(Count.ALLOCATED, (double)target.allocated(),
+            Count.DUTY_CYCLES, dutyCycles.getAsDouble(),
             Count.CPU_MICROS, (target.cpuNs() - target.compilersNs()) / 1e3));
     }
 

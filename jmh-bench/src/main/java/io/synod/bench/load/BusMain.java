@@ -75,7 +75,11 @@ public final class BusMain
         {
             for (long number = 0; true; number++)
             {
-                permits.acquire();
+                if (!permits.tryAcquire())
+                {
+                    bus.flush();
+                    permits.acquire();
+                }
                 final byte[] message = new byte[PAYLOAD];
                 LONGS.set(message, SENDER_OFFSET, (long)memberId);
                 LONGS.set(message, NUMBER_OFFSET, number);

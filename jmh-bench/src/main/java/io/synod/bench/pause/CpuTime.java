@@ -15,7 +15,7 @@ public record CpuTime(long userNs, long systemNs)
     public static final CpuTime ZERO = new CpuTime(0, 0);
 
     /** {@code /proc} counts in hundredths of a second, whatever the kernel's timer frequency. */
-    static final long TICK_NS = 10_000_000L;
+    public static final long TICK_NS = 10_000_000L;
 
     private static final Path PROC = Path.of("/proc");
     /** Matches the names of the JIT compiler threads, which Linux truncates to 15 characters. */

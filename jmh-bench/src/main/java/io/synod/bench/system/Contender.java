@@ -41,6 +41,12 @@ public interface Contender
         return List.of();
     }
 
+    /** Whether the system supports {@link #startMember} and {@link #connect}. */
+    default boolean hasServers()
+    {
+        return true;
+    }
+
     /** Whether the cluster survives the death of its leader. If not, failover is not measured. */
     default boolean survivesItsLeader()
     {

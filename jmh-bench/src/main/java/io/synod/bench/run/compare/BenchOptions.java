@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.run.compare;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 import picocli.CommandLine.Option;
@@ -17,6 +21,8 @@ import io.synod.bench.run.harness.ClusterOptions;
 import io.synod.bench.run.harness.Profile;
 import io.synod.bench.run.harness.Scenario;
 import io.synod.bench.system.ClusterSetup.FailOver;
+import io.synod.transport.keys.KeyFile;
+import io.synod.transport.keys.Keys;
 
 /** The options of the commands that compare systems under the same loads. */
 final class BenchOptions extends ClusterOptions
@@ -35,7 +41,7 @@ final class BenchOptions extends ClusterOptions
             "subject and a condition on each command) and store (Synod's key-value store). " +
             "After ./mvnw -Pcontenders -DskipTests package, also aeron-cluster, zookeeper, etcd, jraft, " +
             "gateway (Synod's etcd gateway) and zookeeper-gateway (Synod's ZooKeeper gateway), and for topics and " +
-            "broadcasts kafka and nats. The embedded bus of bench compare has jgroups.")
+            "broadcasts kafka and nats. The embedded rows of bench compare have jgroups and jraft.")
     List<String> against = List.of();
 
     @Option(
@@ -139,6 +145,31 @@ final class BenchOptions extends ClusterOptions
         return profile.isTuned() ? tunedJvmOptions() : plainJvmOptions();
     }
 
+    void requireNoObstacle(final Build build)
+    {
+        final Optional<String> obstacle = build.contender().obstacle(settingsOf(build.name()));
+        Scenario.require(obstacle.isEmpty(), "--against " + build.name() + ": " + obstacle.orElse(""));
+    }
+
+    /** Returns the settings of a profile, overridden by the command line's. */
+    Map<String, String> settingsOf(final String contender, final Profile profile) throws IOException
+    {
+        final Map<String, String> settings =
+            new LinkedHashMap<>(Build.isSynod(contender) ? profile.settings() : Map.of());
+        if (profile.hasCredentials())
+        {
+            // Throwaway credentials, the same for all rounds.
+            final Path file = Files.createDirectories(out()).resolve("bench.keys");
+            if (!Files.exists(file))
+            {
+                KeyFile.write(file, Keys.create());
+            }
+            settings.put("keys", file.toString());
+        }
+        settings.putAll(settingsOf(contender));
+        return settings;
+    }
+
     /**
      * Returns the settings that apply to a contender, which is one of the compared systems. A setting with the prefix
      * {@code bench.} applies to all contenders. A setting prefixed with a contender's name applies only to that
@@ -150,7 +181,7 @@ final class BenchOptions extends ClusterOptions
         applicable.keySet().removeIf(name ->
         {
             final String owner = Stream
-                .concat(against.stream(), Stream.of(Build.RIVAL, Build.EMBEDDED_RIVAL, "kafka", "nats"))
+                .concat(against.stream(), Stream.of(Build.RIVAL, Build.EMBEDDED_RIVAL, Build.JRAFT, "kafka", "nats"))
                 .filter(each -> name.startsWith(each + ".")).findFirst().orElse("synod");
             return !name.startsWith("bench.") &&
                 !("synod".equals(owner) ? Build.isSynod(contender) : owner.equals(contender));

@@ -3,49 +3,79 @@ package io.synod.bench.run.compare;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 import org.HdrHistogram.Histogram;
 
 import io.synod.bench.load.BusMain;
 import io.synod.bench.load.Child;
 import io.synod.bench.load.Histograms;
+import io.synod.bench.load.Load;
 import io.synod.bench.load.RunFailure;
 import io.synod.bench.pause.StolenTime;
+import io.synod.bench.run.compare.Sample.Figure;
 import io.synod.bench.run.harness.Cluster;
 import io.synod.bench.run.harness.Conditions;
 import io.synod.bench.run.harness.Steadiness;
-import io.synod.bench.run.harness.Turns;
 import io.synod.bench.run.harness.WarmUp;
 
 import static io.synod.bench.run.harness.Text.secondsSince;
 
-/** Runs loads on a cluster of embedded members, all of which send and receive. A window is per member. */
-public record BusRun(Cluster cluster)
+/** Runs loads on a cluster of embedded members, which send and receive. A window is per member. */
+public final class BusRun implements RangeRun
 {
     private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(500);
+    private static final Duration LEAD_IN = Duration.ofMillis(250);
+    /** After SIGSTOP, the members may have to elect a leader. */
+    private static final Duration LONG_LEAD_IN = Duration.ofSeconds(2);
+    /** With fewer messages in flight, the JIT would need minutes for a new cluster. */
+    private static final int WARM_UP_WINDOW = 300;
 
-    /**
-     * What one turn has measured.
-     *
-     * @param rate      deliveries per second at the slowest member.
-     * @param p50Micros the median time from sending a message to its delivery at the sender.
-     * @param cpuMicros the CPU time of all processes per message.
-     */
-    record Sample(
-        int round, int window, double rate, double p50Micros, double p99Micros, double cpuMicros, Conditions conditions)
-        implements Turns.Outcome
+    private final Cluster cluster;
+    /** The last warm-up; null on a new cluster. */
+    private WarmUp warmUp;
+
+    public BusRun(final Cluster cluster)
     {
-        @Override
-        public double stolen()
-        {
-            return conditions.stolen();
-        }
+        this.cluster = cluster;
+    }
 
-        /** In the first seconds, the work of the JIT compilers is part of what is measured, and no noise. */
-        Sample withoutCompilers()
+    @Override
+    public void warmUp(final RangeRow row, final BenchOptions options)
+    {
+        final Duration firstLimit = Duration.ofSeconds(options.warmUpLimitSeconds);
+        if (warmUp == null && row.inFlight() < WARM_UP_WINDOW)
         {
-            return new Sample(round, window, rate, p50Micros, p99Micros, cpuMicros,
-                new Conditions(conditions.warmUp(), 0, conditions.stolen(), conditions.others(), 0, 0));
+            start(WARM_UP_WINDOW);
+            finishWarmUp(options.warmUpSeconds, firstLimit);
+        }
+        start(row);
+        finishWarmUp(options.warmUpSeconds, warmUp == null ? firstLimit : options.laterWarmUpLimit());
+    }
+
+    private void finishWarmUp(final int seconds, final Duration limit)
+    {
+        if (seconds == Load.UNTIL_WARM)
+        {
+            warmUp = awaitWarm(limit);
+        }
+        else
+        {
+            letRun(Duration.ofSeconds(seconds));
+            warmUp = new WarmUp(seconds, false);
+        }
+        stop();
+    }
+
+    private void start(final RangeRow row)
+    {
+        if (row.kind() == RangeRow.Kind.SINGLE)
+        {
+            cluster.members.get((cluster.awaitLeader() + 1) % cluster.members.size()).ask(BusMain.SEND + 1);
+        }
+        else
+        {
+            start(row.inFlight());
         }
     }
 
@@ -89,25 +119,32 @@ public record BusRun(Cluster cluster)
             letRun(SAMPLE_INTERVAL);
             steadiness.add(System.nanoTime(), delivered(), cluster.compilersNs());
         }
-        return new WarmUp(secondsSince(startNs), !steadiness.isSteady(), Double.NaN);
+        return new WarmUp(secondsSince(startNs), !steadiness.isSteady());
     }
 
-    /** Starts a load, measures it after the lead-in, and stops it. */
-    Sample measure(final int round, final int window, final Duration leadIn, final Duration time, final WarmUp warmUp)
+    @Override
+    public Sample turn(final RangeRow row, final int round, final int time)
     {
-        start(window);
-        letRun(leadIn);
+        if (warmUp != null)
+        {
+            start(row);
+            letRun(cluster.rest.isDisruptive() ? LONG_LEAD_IN : LEAD_IN);
+        }
         final StolenTime machine = new StolenTime();
         final long userBeforeNs = userNs();
         final long cpuBeforeNs = cluster.membersCpuNs();
         final long compilersBeforeNs = cluster.compilersNs();
         final long startNs = System.nanoTime();
         askAll(BusMain.BEGIN);
-        letRun(time);
+        if (warmUp == null)
+        {
+            start(row);
+        }
+        letRun(Duration.ofSeconds(time));
         final List<String> responses = askAll(BusMain.END);
         final double seconds = secondsSince(startNs);
         final long cpuNs = cluster.membersCpuNs() - cpuBeforeNs;
-        final Conditions conditions = new Conditions(warmUp, 0, machine.share(),
+        final Conditions conditions = new Conditions(warmUp == null ? WarmUp.NONE : warmUp, 0, machine.share(),
             machine.shareOfOthers(userNs() - userBeforeNs),
             Math.max(0, cluster.compilersNs() - compilersBeforeNs) / 1e9 / seconds, 0);
         stop();
@@ -120,8 +157,8 @@ public record BusRun(Cluster cluster)
             rate = Math.min(rate, Double.parseDouble(words[0]));
             delays.add(Histograms.parse(words[1]));
         }
-        return new Sample(
-            round, window, rate, micros(delays, 50), micros(delays, 99), cpuNs / 1e3 / seconds / rate, conditions);
+        return new Sample(round, Map.of(Figure.RATE, rate, Figure.P50, micros(delays, 50),
+            Figure.P99, micros(delays, 99), Figure.CPU, cpuNs / 1e3 / seconds / rate), conditions);
     }
 
     private static double micros(final Histogram delays, final double percentile)

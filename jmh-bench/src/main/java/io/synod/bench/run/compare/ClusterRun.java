@@ -142,9 +142,7 @@ public final class ClusterRun
         cpuTimes();
         new StolenTime().share();
         new MachinePauses().close();
-        final boolean startsWide = load.window() < Load.WARM_WINDOW;
-        return load.waitsUntilWarm() && load.kind() == Load.Kind.WINDOW && !startsWide ?
-            WarmUp.awaitFirst(cluster, load, limits.warmUp) : WarmUp.await(cluster, load, startsWide, limits.warmUp);
+        return WarmUp.await(cluster, load, load.window() < Load.WARM_WINDOW, limits.warmUp);
     }
 
     private Result measureLoad(

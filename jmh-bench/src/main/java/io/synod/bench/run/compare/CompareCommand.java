@@ -4,16 +4,20 @@ package io.synod.bench.run.compare;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import io.synod.bench.floor.Floor;
 import io.synod.bench.load.Load;
+import io.synod.bench.run.compare.RangeRow.Setup;
 import io.synod.bench.run.harness.Build;
 import io.synod.bench.run.harness.JvmFlags;
 import io.synod.bench.run.harness.Profile;
@@ -26,8 +30,8 @@ import io.synod.bench.system.ClusterSetup.FailOver;
     description = "Compares throughput, latency, delivery to subscribers, CPU time and failover, first with the " +
         "default options at an Ethernet MTU, then tuned. Without --against, it compares Synod with aeron and floor, " +
         "and with aeron-cluster, kafka and nats if they are built. If the section broadcast is selected, kafka and " +
-        "nats run only that. The section embedded compares three applications that each embed a member with " +
-        "jgroups. All systems get the same JVM flags, and at full load the window that is best for each.")
+        "nats run only that. The section range measures latency against load, warm and cold, with embedded " +
+        "members (compared with jgroups and jraft) and with a remote client. All systems get the same JVM flags.")
 public final class CompareCommand extends LoadCommand
 {
     public static final int LONG_PAYLOAD = 1024;
@@ -62,39 +66,30 @@ public final class CompareCommand extends LoadCommand
 
     @Option(
         names = "--flags", paramLabel = "NAME",
-        description = "The JVM flags of all systems: default, or synod for those of the synod script (default: both " +
-            "in the section embedded, and synod in the others).")
+        description = "The JVM flags of all systems: default, or synod for those of the synod script (default: " +
+            "default in the section range, and synod in the others).")
     private JvmFlags flags;
 
     @Option(
         names = "--windows", split = ",", paramLabel = "COUNT",
-        description = "The commands in flight that each system tries at full load, per client or embedded member. It " +
-            "is measured with its best (default: 256,1024,4096,16384).")
+        description = "The commands in flight that each system tries at full load, per client. It is measured with " +
+            "its best (default: 256,1024,4096,16384).")
     private List<Integer> windows = List.of(256, WINDOW, 4096, 16_384);
 
-    @Option(
-        names = "--embedded-cases", split = ",", paramLabel = "NAME",
-        description = "The cases of the section embedded: ${COMPLETION-CANDIDATES} (default: all).")
-    private List<BusCase> busCases = List.of(BusCase.values());
-
-    @Option(
-        names = "--starts", paramLabel = "ROUNDS",
-        description = "New clusters per system and case of the section embedded, whose first ten seconds are " +
-            "measured (default: ${DEFAULT-VALUE}).")
-    private int starts = 3;
+    @Mixin
+    private RangeOptions range = new RangeOptions();
 
     @Option(
         names = "--quick",
-        description = "About a minute of the embedded bus, for profiling. Changes the defaults to --sections " +
-            "embedded --embedded-cases written --flags default --windows 1024 --starts 0 --rounds 3 " +
-            "--warm-up-limit 20.")
+        description = "About a minute of the embedded bus, for profiling. Changes the defaults to --rows " +
+            "written-300-warm --rounds 3 --warm-up-limit 20.")
     private boolean isQuick;
 
     /** The parts of a comparison, in the order in which they run. Adjacent parts share a cluster if possible. */
     enum Section
     {
         DEFAULT, BROADCAST, FAILOVER, EQUAL_FAILOVER, CREDENTIALS, WRITTEN, TUNED, OPENLOOP, TUNED_CREDENTIALS,
-        FAST_FAILOVER, EMBEDDED;
+        FAST_FAILOVER, RANGE;
 
         @Override
         public String toString()
@@ -108,59 +103,65 @@ public final class CompareCommand extends LoadCommand
     {
         if (isQuick)
         {
-            shorten();
+            range.selectors = unlessGiven("--rows", range.selectors, List.of("written-300-warm"));
+            options.rounds = unlessGiven("--rounds", options.rounds, 3);
+            options.warmUpLimitSeconds = unlessGiven("--warm-up-limit", options.warmUpLimitSeconds, 20);
+        }
+        if (isQuick || isGiven("--rows"))
+        {
+            sections = unlessGiven("--sections", sections, List.of(Section.RANGE));
         }
         options.check();
         windows.forEach(window -> requireRange("--windows", window, 2, Load.MAX_WINDOW));
-        requireRange("--starts", starts, 0, 1000);
         require(flags != JvmFlags.SYNOD || JvmFlags.file() != null, "--flags synod: run this through ./synod bench");
-        final List<Build> embedded = sections.contains(Section.EMBEDDED) ? embeddedBuilds() : List.of();
-        final boolean hasServers = sections.stream().anyMatch(section -> section != Section.EMBEDDED) &&
+        final RangeComparison comparison = new RangeComparison(this, options, range, rangeBuilds());
+        final boolean hasServers = sections.stream().anyMatch(section -> section != Section.RANGE) &&
             !options.contenders().stream().allMatch(Build.EMBEDDED_RIVAL::equals);
-        require(hasServers || !embedded.isEmpty(), "--against: no system runs any of these --sections; jgroups runs " +
-            "only the section embedded, and no other system but Synod runs that");
+        require(hasServers || !comparison.isEmpty(), "--against: no system runs any of these --sections and --rows; " +
+            "jgroups runs only embedded rows, and only jraft and Synod run those too");
         if (hasServers)
         {
             super.run();
         }
-        if (!embedded.isEmpty())
+        if (!comparison.isEmpty())
         {
-            final List<JvmFlags> choices = flags != null ? List.of(flags) :
-                JvmFlags.file() == null ? List.of(JvmFlags.DEFAULT) : List.of(JvmFlags.values());
-            new BusComparison(this, options, embedded, choices, windows)
-                .run(busCases.stream().distinct().sorted().toList(), starts);
+            comparison.run();
         }
-    }
-
-    private void shorten()
-    {
-        sections = unlessGiven("--sections", sections, List.of(Section.EMBEDDED));
-        busCases = unlessGiven("--embedded-cases", busCases, List.of(BusCase.WRITTEN));
-        flags = unlessGiven("--flags", flags, JvmFlags.DEFAULT);
-        windows = unlessGiven("--windows", windows, List.of(WINDOW));
-        starts = unlessGiven("--starts", starts, 0);
-        options.rounds = unlessGiven("--rounds", options.rounds, 3);
-        options.warmUpLimitSeconds = unlessGiven("--warm-up-limit", options.warmUpLimitSeconds, 20);
     }
 
     private <T> T unlessGiven(final String option, final T given, final T otherwise)
     {
-        return spec.commandLine().getParseResult().hasMatchedOption(option) ? given : otherwise;
+        return isGiven(option) ? given : otherwise;
     }
 
-    private List<Build> embeddedBuilds()
+    private boolean isGiven(final String option)
+    {
+        return spec.commandLine().getParseResult().hasMatchedOption(option);
+    }
+
+    /** The systems of each setup that the section range measures. */
+    private Map<Setup, List<Build>> rangeBuilds()
+    {
+        final Map<Setup, List<Build>> builds = new EnumMap<>(Setup.class);
+        range.rows().stream().filter(row -> sections.contains(Section.RANGE))
+            .forEach(row -> builds.computeIfAbsent(row.setup(), this::rangeBuilds));
+        return builds;
+    }
+
+    private List<Build> rangeBuilds(final Setup setup)
     {
         final List<Build> builds = new ArrayList<>();
         if (options.contenders().contains("synod"))
         {
-            builds.addAll(options.classPaths().builds(List.of(EmbeddedSynod.NAME), options.older));
+            builds.addAll(
+                options.classPaths().builds(List.of(setup.isEmbedded() ? EmbeddedSynod.NAME : "synod"), options.older));
         }
-        if (options.against.isEmpty() ? checkAvailable(Build.EMBEDDED_RIVAL) :
-            options.against.contains(Build.EMBEDDED_RIVAL))
-        {
-            builds.add(options.classPaths().build(Build.EMBEDDED_RIVAL));
-        }
-        return builds;
+        final Stream<String> peers = !options.against.isEmpty() ? options.against.stream().distinct() :
+            setup.peers().stream().filter(name -> Floor.NAME.equals(name) || checkAvailable(name));
+        peers.filter(name -> !"synod".equals(name) && !EmbeddedSynod.NAME.equals(name))
+            .map(options.classPaths()::build).filter(build -> setup.suits(build.contender())).forEach(builds::add);
+        builds.forEach(options::requireNoObstacle);
+        return builds.stream().map(Objects.requireNonNullElse(flags, JvmFlags.DEFAULT)::applyTo).toList();
     }
 
     @Override
@@ -233,7 +234,7 @@ public final class CompareCommand extends LoadCommand
                 Load.open(PAYLOAD, 100_000, longWarmUp, options.seconds));
             case TUNED_CREDENTIALS -> cases(Profile.TUNED_CREDENTIALS, shortOnes, longOnes);
             case FAST_FAILOVER -> Stream.of(options.caseOf(killAlone, FailOver.FAST, Profile.TUNED));
-            case EMBEDDED -> Stream.of();
+            case RANGE -> Stream.of();
         };
     }
 

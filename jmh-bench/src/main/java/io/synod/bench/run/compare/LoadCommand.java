@@ -2,11 +2,8 @@
 package io.synod.bench.run.compare;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,15 +14,11 @@ import io.synod.bench.load.Load;
 import io.synod.bench.load.RunFailure;
 import io.synod.bench.run.harness.Build;
 import io.synod.bench.run.harness.Cluster;
-import io.synod.bench.run.harness.Profile;
 import io.synod.bench.run.harness.Rest;
 import io.synod.bench.run.harness.Scenario;
 import io.synod.bench.run.harness.Turns;
 import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.Contender;
-import io.synod.bench.system.EmbeddedContender;
-import io.synod.transport.keys.KeyFile;
-import io.synod.transport.keys.Keys;
 
 /**
  * A benchmark command that runs a list of loads on each compared system (contender). For each load, all contenders
@@ -72,10 +65,9 @@ abstract class LoadCommand extends Scenario
         final List<Build> builds = builds();
         for (final Build build : builds)
         {
-            require(!(build.contender() instanceof EmbeddedContender),
-                "--against " + build.name() + " has no servers: use bench compare --sections embedded");
-            final Optional<String> obstacle = build.contender().obstacle(options.settingsOf(build.name()));
-            require(obstacle.isEmpty(), "--against " + build.name() + ": " + obstacle.orElse(""));
+            require(build.contender().hasServers(),
+                "--against " + build.name() + " has no servers: use bench compare --sections range");
+            options.requireNoObstacle(build);
         }
         results = new Results(builds.stream().map(Build::name).toList(), cases(), new ArrayList<>());
         report = new Report(options, command(), builds, results, turns, new ArrayList<>());
@@ -236,7 +228,7 @@ abstract class LoadCommand extends Scenario
     private Cluster launch(final Build build, final List<Case> group) throws IOException
     {
         final Case first = group.get(0);
-        final Map<String, String> settings = settings(build.contender().name(), first.profile());
+        final Map<String, String> settings = options.settingsOf(build.contender().name(), first.profile());
         if (onlyBroadcasts(build))
         {
             settings.put(Contender.BROADCAST, "true");
@@ -247,23 +239,5 @@ abstract class LoadCommand extends Scenario
             options.out().resolve("run-" + ++runs), first.isForced() && !onlyBroadcasts(build), first.mtuLength(),
             first.failOver(), settings);
         return Cluster.launch(build, setup, options.jvmOptions(first.profile()));
-    }
-
-    private Map<String, String> settings(final String contender, final Profile profile) throws IOException
-    {
-        final Map<String, String> settings =
-            new LinkedHashMap<>(Build.isSynod(contender) ? profile.settings() : Map.of());
-        if (profile.hasCredentials())
-        {
-            // Throwaway credentials, the same for all rounds.
-            final Path file = Files.createDirectories(options.out()).resolve("bench.keys");
-            if (!Files.exists(file))
-            {
-                KeyFile.write(file, Keys.create());
-            }
-            settings.put("keys", file.toString());
-        }
-        settings.putAll(options.settingsOf(contender));
-        return settings;
     }
 }

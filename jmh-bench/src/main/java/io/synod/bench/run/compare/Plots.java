@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 import org.HdrHistogram.Histogram;
@@ -25,11 +26,14 @@ import io.synod.bench.load.Load;
 import io.synod.bench.run.harness.Build;
 import io.synod.bench.run.harness.Profile;
 
+import static io.synod.bench.run.harness.Text.format;
+
 /**
  * Draws SVG plots with transparent backgrounds, for light and dark pages:
  * <ul>
  * <li>latency by percentile for each load, with one line per compared system that combines all rounds;
- * <li>throughput by command length for each profile, if there is more than one length.
+ * <li>throughput by command length for each profile, if there is more than one length;
+ * <li>median latency by throughput, with one line per system through its loads.
  * </ul>
  */
 final class Plots
@@ -47,6 +51,10 @@ final class Plots
         new Color(0x2f, 0x80, 0xed), new Color(0x9a, 0x9a, 0x9a), new Color(0xe0, 0x7b, 0x20),
         new Color(0x3a, 0xa0, 0x60), new Color(0xc0, 0x50, 0xa0), new Color(0xb0, 0x90, 0x10)
     };
+
+    record Point(double rate, double micros)
+    {
+    }
 
     private Plots()
     {
@@ -127,6 +135,22 @@ final class Plots
             }
         }
         return chart;
+    }
+
+    static void writeByLoad(final Path file, final String title, final Map<String, List<Point>> curves)
+        throws IOException
+    {
+        final XYChart chart = new XYChartBuilder().width(WIDTH).height(HEIGHT).title(title)
+            .xAxisTitle("messages per second").yAxisTitle("median latency").build();
+        style(chart.getStyler(), curves.size());
+        chart.getStyler().setXAxisLogarithmic(true).setYAxisLogarithmic(true);
+        chart.getStyler().setPlotGridVerticalLinesVisible(true).setLegendPosition(Styler.LegendPosition.OutsideE)
+            .setLegendLayout(Styler.LegendLayout.Vertical);
+        chart.getStyler().setXAxisTickLabelsFormattingFunction(rate -> format("%,.0f", rate));
+        chart.getStyler().setYAxisTickLabelsFormattingFunction(Plots::time);
+        curves.forEach((system, points) -> chart.addSeries(system,
+            points.stream().map(Point::rate).toList(), points.stream().map(Point::micros).toList()));
+        ChartEncoder.saveChart(chart, file.toString(), FORMAT);
     }
 
     static String percentile(final double place)

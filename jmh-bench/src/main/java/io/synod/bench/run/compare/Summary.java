@@ -13,7 +13,6 @@ import io.synod.bench.pause.CpuTime;
 import io.synod.bench.run.harness.Build;
 import io.synod.bench.run.harness.Median;
 import io.synod.bench.run.harness.Profile;
-import io.synod.bench.run.harness.WarmUp;
 
 import static io.synod.bench.run.harness.Text.format;
 import static io.synod.bench.run.harness.Text.header;
@@ -36,20 +35,8 @@ record Summary(Results results)
         {
             final String settings = settings(row) + (hasOverrides ? ", with overrides" : "");
             rows.append(row(measurement(row.load()), settings, perContender(name -> figure(row, name))));
-            final List<String> firstRates = perContender(name -> rounded(firstRate(row, name), ""));
-            if (!firstRates.stream().allMatch(String::isEmpty))
-            {
-                rows.append(row("The same in the first " + WarmUp.FIRST_SECONDS + " s", settings, firstRates));
-            }
         }
         return rows.isEmpty() ? "" : header("Measurement", "Settings", perContender(Build::title)) + rows;
-    }
-
-    /** The median rate in the first seconds after a cluster starts; NaN if the case ran only on warm clusters. */
-    private double firstRate(final Case row, final String contender)
-    {
-        return Median.of(results.of(row, contender).stream().map(each -> each.conditions().warmUp().firstRate())
-            .filter(Double::isFinite).toList(), Double::doubleValue);
     }
 
     private static String measurement(final Load load)

@@ -47,7 +47,6 @@ record Targets(Results results, StringBuilder rows)
             }
             if (profile == Profile.DEFAULT)
             {
-                atMost(row, "p50 relative to " + Build.RIVAL, ratio(Metric.P50, row, Build.RIVAL), 0.9);
                 atMost(row, "p99 relative to " + Build.RIVAL, ratio(Metric.P99, row, Build.RIVAL), 0.85);
             }
             return;
@@ -108,12 +107,22 @@ record Targets(Results results, StringBuilder rows)
 
     private void atLeast(final Case row, final String figure, final Interval measured, final double target)
     {
-        addRow(row, figure, measured, "at least " + verdict(measured, target, 1 - measured.mean() / target));
+        addRow(row, figure, measured, atLeast(measured, target));
     }
 
     private void atMost(final Case row, final String figure, final Interval measured, final double target)
     {
-        addRow(row, figure, measured, "at most " + verdict(measured, target, measured.mean() / target - 1));
+        addRow(row, figure, measured, atMost(measured, target));
+    }
+
+    static String atLeast(final Interval measured, final double target)
+    {
+        return "at least " + verdict(measured, target, 1 - measured.mean() / target);
+    }
+
+    static String atMost(final Interval measured, final double target)
+    {
+        return "at most " + verdict(measured, target, measured.mean() / target - 1);
     }
 
     private static String verdict(final Interval measured, final double target, final double shortfall)

@@ -36,6 +36,7 @@ import io.synod.bench.run.kafka.KafkaTools;
 import io.synod.bench.synod.EmbeddedSynod;
 import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.ClusterSetup.FailOver;
+import io.synod.bench.system.EmbeddedContender;
 import io.synod.member.Release;
 
 import static io.synod.bench.run.cost.CostScenario.MEMBERS;
@@ -43,9 +44,9 @@ import static io.synod.bench.run.harness.Text.secondsSince;
 
 @Command(
     name = "cost",
-    description = "Counts the system calls, wake-ups, datagrams, disk bytes, fsyncs and allocated bytes of each " +
-        "process per command, on three members with the default options. Needs Linux, perf and root. First run " +
-        "./mvnw -Pcontenders -DskipTests package.")
+    description = "Counts the system calls, wake-ups, datagrams, duty cycles, disk bytes, fsyncs and allocated " +
+        "bytes of each process per command, on three members with the default options. Needs Linux, perf and root. " +
+        "First run ./mvnw -Pcontenders -DskipTests package.")
 public final class CostCommand extends Scenario
 {
     private static final String SYNOD = "synod";
@@ -174,7 +175,9 @@ public final class CostCommand extends Scenario
         }
         else if (suitable.stream().anyMatch(CostScenario::isEmbedded))
         {
-            Cluster.run(build, setup(build), flags, cluster -> countEmbedded(new BusRun(cluster), suitable));
+            final ClusterSetup setup = setup(build);
+            setup.options().put(EmbeddedContender.IN_FLIGHT, Integer.toString(suitable.get(0).window()));
+            Cluster.run(build, setup, flags, cluster -> countEmbedded(cluster, suitable));
         }
         else if (!suitable.isEmpty())
         {
@@ -214,14 +217,15 @@ public final class CostCommand extends Scenario
         }
     }
 
-    private void countEmbedded(final BusRun run, final List<CostScenario> suitable) throws IOException
+    private void countEmbedded(final Cluster cluster, final List<CostScenario> suitable) throws IOException
     {
+        final BusRun run = new BusRun(cluster);
         for (final CostScenario scenario : suitable)
         {
             run.start(scenario.window());
             run.awaitWarm(
                 Duration.ofSeconds(warmUpLimitSeconds).dividedBy(scenario == suitable.get(0) ? 1 : LATER_LOAD_DIVISOR));
-            repeat(new CostRun(scenario, run.cluster(), Map.of(), run::delivered),
+            repeat(new CostRun(scenario, cluster, Map.of(), run::delivered),
                 () -> run.letRun(Duration.ofSeconds(seconds)));
             run.stop();
         }

@@ -14,7 +14,9 @@ import io.synod.bench.cost.Device;
 import io.synod.bench.cost.Meter;
 import io.synod.bench.load.Child;
 import io.synod.bench.load.RunFailure;
+import io.synod.bench.run.harness.Build;
 import io.synod.bench.run.harness.Cluster;
+import io.synod.node.NodeReport;
 
 import static io.synod.bench.run.harness.Text.secondsSince;
 
@@ -35,7 +37,8 @@ record CostRun(CostScenario scenario, Cluster cluster, Map<String, Child> others
         {
             for (final Map.Entry<String, Child> process : processes().entrySet())
             {
-                meters.put(process.getKey(), new Meter(process.getValue(), device, progress));
+                final Child child = process.getValue();
+                meters.put(process.getKey(), new Meter(child, device, progress, () -> dutyCycles(child)));
             }
             return count(meters, device, period);
         }
@@ -77,6 +80,24 @@ record CostRun(CostScenario scenario, Cluster cluster, Map<String, Child> others
             counts.put(meter.getKey(), own);
         }
         return new Cost(scenario, cluster.name(), rate, counts, written / commands);
+    }
+
+    /** Reads the counters file of a member. NaN for clients, other systems and older releases. */
+    private double dutyCycles(final Child process)
+    {
+        final int memberId = cluster.members.indexOf(process);
+        if (memberId < 0 || !Build.isSynod(cluster.name()))
+        {
+            return Double.NaN;
+        }
+        try
+        {
+            return NodeReport.read(cluster.setup.directoryOf(memberId)).counter("dutyCycles");
+        }
+        catch (final IOException ex)
+        {
+            throw new RunFailure("the counters of member " + memberId + " cannot be read: " + ex);
+        }
     }
 
     private Map<String, Child> processes()

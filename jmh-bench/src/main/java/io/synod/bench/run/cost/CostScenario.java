@@ -54,6 +54,11 @@ enum CostScenario
         return this == FULL || this == FULL_1K || this == EMBEDDED;
     }
 
+    boolean isOneInFlight()
+    {
+        return this == ONE || this == SUBSCRIBER || this == EMBEDDED_ONE;
+    }
+
     boolean isEmbedded()
     {
         return this == EMBEDDED || this == EMBEDDED_ONE;

@@ -25,7 +25,8 @@ record CostTables(List<List<Cost>> measured)
 {
     String text()
     {
-        return Stream.of(CostScenario.values()).map(this::counts).collect(Collectors.joining()) + diskBytes();
+        return Stream.of(CostScenario.values()).map(this::counts).collect(Collectors.joining()) + singleCommands() +
+            diskBytes();
     }
 
     private String counts(final CostScenario scenario)
@@ -45,6 +46,18 @@ record CostTables(List<List<Cost>> measured)
             Build.title(periods.get(0).system()) + ", " + rounded(Median.of(periods, Cost::rate), "/s");
         return row(Cost.MEMBERS.equals(process) ? system : "", process,
             Stream.of(Count.values()).map(median::get).map(value -> value == 0 ? "0" : rounded(value, "")).toList());
+    }
+
+    private String singleCommands()
+    {
+        final List<Count> counts = List.of(Count.DATAGRAMS, Count.WAKE_UPS, Count.DUTY_CYCLES);
+        final String rows = measured.stream().filter(periods -> periods.get(0).scenario().isOneInFlight())
+            .map(periods -> row(periods.get(0).scenario().title, Build.title(periods.get(0).system()),
+                counts.stream().map(count -> Interval.of(periods.stream()
+                    .mapToDouble(each -> each.processes().get(Cost.MEMBERS).get(count))).describe()).toList()))
+            .collect(Collectors.joining());
+        return rows.isEmpty() ? "" : header("All members, per command (95% confidence interval)", "System",
+            counts.stream().map(count -> count.title).toList()) + rows + "\n";
     }
 
     private String diskBytes()

@@ -24,6 +24,7 @@ public record Build(String name, Contender contender, String classPath, String f
 {
     public static final String RIVAL = "aeron-cluster";
     public static final String EMBEDDED_RIVAL = "jgroups";
+    public static final String JRAFT = "jraft";
     /** The name of the baseline that uses plain Aeron, without a consensus protocol or a disk. */
     public static final String BARE = "aeron";
 
@@ -33,7 +34,7 @@ public record Build(String name, Contender contender, String classPath, String f
     private static final Pattern VERSIONED = Pattern.compile("(.*)-(\\d+\\..*)");
     private static final Map<String, String> TITLES = Map.of("synod", "Synod", "kafka-gateway", "Synod (gateway)",
         RIVAL, "Aeron Cluster", BARE, "Bare Aeron", Floor.NAME, "Floor", "kafka", "Kafka",
-        "nats", "JetStream", EmbeddedSynod.NAME, "Synod", EMBEDDED_RIVAL, "JGroups");
+        "nats", "JetStream", EmbeddedSynod.NAME, "Synod", EMBEDDED_RIVAL, "JGroups", JRAFT, "SOFAJRaft");
 
     public static boolean isSynod(final String contender)
     {

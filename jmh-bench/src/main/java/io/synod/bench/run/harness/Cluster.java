@@ -73,7 +73,8 @@ public final class Cluster implements AutoCloseable
         contender = build.contender().name();
         flags = build.flags(jvmOptions);
         classPath = build.classPath();
-        final Class<?> main = build.contender() instanceof EmbeddedContender ? BusMain.class : MemberMain.class;
+        final Class<?> main =
+            setup.options().containsKey(EmbeddedContender.IN_FLIGHT) ? BusMain.class : MemberMain.class;
         launcher = new ClusterLauncher<>(setup.members(), setup.directory(), (id, log) -> new Child(log),
             id -> command(main, Integer.toString(id)));
         members = launcher.members();

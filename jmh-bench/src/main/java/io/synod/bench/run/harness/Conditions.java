@@ -52,8 +52,6 @@ public record Conditions(WarmUp warmUp, long pauseNs, double stolen, double othe
     {
         return format("warm-up %.0f s", warmUp.seconds()) +
             (warmUp.isCutShort() ? " (limit reached)" : "") +
-            (Double.isNaN(warmUp.firstRate()) ? "" :
-                format(", %,.0f/s in its first %d s", warmUp.firstRate(), WarmUp.FIRST_SECONDS)) +
             (noise().isEmpty() ? "" : "; NOISY: " + String.join(", ", noise()));
     }
 }

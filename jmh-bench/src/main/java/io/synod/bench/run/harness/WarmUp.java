@@ -14,32 +14,14 @@ import static io.synod.bench.run.harness.Text.secondsSince;
  * processes keep the cluster under load.
  *
  * @param isCutShort whether the warm-up reached its time limit before the cluster was warm.
- * @param firstRate  commands per second in the first {@link #FIRST_SECONDS} of a new cluster; NaN if not measured.
  */
-public record WarmUp(double seconds, boolean isCutShort, double firstRate)
+public record WarmUp(double seconds, boolean isCutShort)
 {
+    public static final WarmUp NONE = new WarmUp(0, false);
+    /** How long a new cluster counts as cold. */
     public static final int FIRST_SECONDS = 10;
     private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(500);
     private static final Duration ACK_POLL = Duration.ofMillis(10);
-
-    /**
-     * Like {@link #await}, for a cluster's first load. Also measures {@link #firstRate}, if {@code limit} exceeds
-     * {@link #FIRST_SECONDS}.
-     */
-    public static WarmUp awaitFirst(final Cluster cluster, final Load load, final Duration limit)
-    {
-        final Duration first = Duration.ofSeconds(FIRST_SECONDS);
-        if (limit.compareTo(first) <= 0)
-        {
-            return await(cluster, load, false, limit);
-        }
-        final long startNs = System.nanoTime();
-        cluster.others.get(0).letRun(first);
-        final long acks = acks(cluster);
-        final double seconds = secondsSince(startNs);
-        final WarmUp rest = await(cluster, load, false, limit.minus(first));
-        return new WarmUp(seconds + rest.seconds, rest.isCutShort, acks / seconds);
-    }
 
     /**
      * Lets the clients run their load until the cluster is warm, and then tells them to measure. Returns at once if the
@@ -52,7 +34,7 @@ public record WarmUp(double seconds, boolean isCutShort, double firstRate)
     {
         if (!load.waitsUntilWarm())
         {
-            return new WarmUp(load.warmUpSeconds(), false, Double.NaN);
+            return new WarmUp(load.warmUpSeconds(), false);
         }
         final WarmUp outcome = awaitWarm(cluster, startsWide, limit);
         cluster.others.forEach(client -> client.send(ClientMain.MEASURE));
@@ -69,7 +51,7 @@ public record WarmUp(double seconds, boolean isCutShort, double firstRate)
         }
         cluster.others.forEach(client -> client.send(ClientMain.NARROW));
         final boolean isSteady = awaitSteady(cluster, startNs + limit.toNanos());
-        return new WarmUp(secondsSince(startNs), !isSteady, Double.NaN);
+        return new WarmUp(secondsSince(startNs), !isSteady);
     }
 
     /** Lets a warm cluster run its load for a while from the first acknowledgement on, without measuring yet. */

@@ -108,7 +108,6 @@ final class CompareTest
 
         assertContains("| 100-byte commands per second | default options | 300,000 | 75,100 | 300,000 |\n" +
             "| 1 KiB commands per second | default options | | | |\n", summary.medians(false));
-        assertFalse(summary.medians(false).contains("first 10 s"));
         assertContains("| default options, with overrides |", summary.medians(true));
         assertContains("| synod | 2.00 + 1.00 | 0.50 + 0.25 | 1.00 + 0.00 | 4.0 |", summary.costs());
         final String targets = Targets.table(summary.results());
@@ -116,17 +115,6 @@ final class CompareTest
         assertContains("| rate relative to aeron | 1.00 | at least 1.50: **missed by 33 %** |", targets);
         assertContains("| rate relative to no credentials | 0.50 |", targets);
         assertFalse(targets.contains("1024 B"), targets);
-    }
-
-    @Test
-    void theFirstSecondsOfNewClustersHaveARow()
-    {
-        final Case plain = cases().get(0);
-        final List<Result> results = List.of(
-            result("synod", plain, 300_000, new WarmUp(20, false, 90_000)), result("aeron", plain, 100_000));
-
-        assertContains("| 300,000 | | 100,000 |\n| The same in the first 10 s | default options | 90,000 | | |\n",
-            new Summary(new Results(SYSTEMS, List.of(plain), results)).medians(false));
     }
 
     @Test
@@ -172,7 +160,7 @@ final class CompareTest
         assertEquals(
             "warm-up 60 s (limit reached); NOISY: the host stole 8% of the CPU time, other programs used 20% of " +
             "the CPU time, the JIT used 50% of a CPU, the rate varied by 40%",
-            new Conditions(new WarmUp(60, true, Double.NaN), 0, 0.08, 0.2, 0.5, 0.4).describe());
+            new Conditions(new WarmUp(60, true), 0, 0.08, 0.2, 0.5, 0.4).describe());
     }
 
     @Test
@@ -211,17 +199,12 @@ final class CompareTest
 
     private static Result result(final String contender, final Case row, final long perSecond)
     {
-        return result(contender, row, perSecond, Fixtures.WARM);
-    }
-
-    private static Result result(final String contender, final Case row, final long perSecond, final WarmUp warmUp)
-    {
         final long acks = perSecond * row.load().seconds();
         final List<ProcessUse> uses = List.of(
             new ProcessUse(ProcessUse.Role.LEADER, new CpuTime(2000 * acks, 1000 * acks), 4 * acks),
             new ProcessUse(ProcessUse.Role.FOLLOWER, new CpuTime(400 * acks, 250 * acks), 0),
             new ProcessUse(ProcessUse.Role.FOLLOWER, new CpuTime(600 * acks, 250 * acks), 0),
             new ProcessUse(ProcessUse.Role.CLIENT, new CpuTime(1000 * acks, 0), 9 * acks));
-        return Fixtures.result(contender, row, acks, new Histogram(3), warmUp, uses);
+        return Fixtures.result(contender, row, acks, new Histogram(3), Fixtures.WARM, uses);
     }
 }

@@ -24,7 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 /** Made-up results, and short real runs. */
 final class Fixtures
 {
-    static final WarmUp WARM = new WarmUp(12, false, Double.NaN);
+    static final WarmUp WARM = new WarmUp(12, false);
 
     private Fixtures()
     {

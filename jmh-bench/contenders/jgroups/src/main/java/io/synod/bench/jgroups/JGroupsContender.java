@@ -31,6 +31,8 @@ import io.synod.bench.system.EmbeddedContender;
 public final class JGroupsContender implements EmbeddedContender
 {
     private static final String PREFIX = "jgroups.";
+    /** A sender with fewer in flight cannot fill a TCP segment of the loopback device, and so Nagle delays it. */
+    private static final int MESSAGES_PER_SEGMENT = 500;
     private static final long POLL_MILLIS = 10;
 
     @Override
@@ -49,7 +51,8 @@ public final class JGroupsContender implements EmbeddedContender
     {
         final Map<String, String> attributes = new TreeMap<>();
         // Its tcp.xml has Nagle's algorithm on. Its tcp-low-latency.xml, for senders that wait, has it off.
-        attributes.put("TCP.tcp_nodelay", Boolean.toString(setup.options().containsKey(ONE_IN_FLIGHT)));
+        final int inFlight = Integer.parseInt(setup.options().get(IN_FLIGHT));
+        attributes.put("TCP.tcp_nodelay", Boolean.toString(inFlight < MESSAGES_PER_SEGMENT));
         setup.options().entrySet().stream().filter(option -> option.getKey().startsWith(PREFIX))
             .forEach(option -> attributes.put(option.getKey().substring(PREFIX.length()), option.getValue()));
         return attributes;
@@ -95,6 +98,8 @@ public final class JGroupsContender implements EmbeddedContender
             "TCP.port_range", "0", "TCP.diag.enabled", "false",
             "TCPPING.initial_hosts", "127.0.0.1[" + setup.port(0) + "]", "TCPPING.port_range", "0",
             "FD_SOCK2.bind_addr", "127.0.0.1", "FD_SOCK2.offset", "1", "GMS.print_local_addr", "false"));
+        // The founder has nobody to wait for, and the others must not give up on it.
+        attributes.put("GMS.join_timeout", memberId == 0 ? "10" : "60000");
         attributes.putAll(tuning(setup));
         attributes.forEach((name, value) ->
         {

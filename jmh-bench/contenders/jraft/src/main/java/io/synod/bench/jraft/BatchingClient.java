@@ -19,9 +19,10 @@ import io.synod.bench.system.ClusterSetup;
  */
 final class BatchingClient extends AsyncClient
 {
+    static final int BATCH_LENGTH = 32 << 10;
+
     private static final int LIMIT = 1 << 14;
     private static final String BATCH = "100";
-    private static final int BATCH_LENGTH = 32 << 10;
     private static final long TIMEOUT_MS = TimeUnit.SECONDS.toMillis(10);
 
     private final ExpandableArrayBuffer commands = new ExpandableArrayBuffer(2 * BATCH_LENGTH);

@@ -9,8 +9,8 @@ import java.util.stream.IntStream;
 
 import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Iterator;
-import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.RaftGroupService;
+import com.alipay.sofa.jraft.StateMachine;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.StateMachineAdapter;
@@ -19,13 +19,14 @@ import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
 
+import io.synod.bench.system.Bus;
 import io.synod.bench.system.Client;
 import io.synod.bench.system.ClusterSetup;
-import io.synod.bench.system.Contender;
+import io.synod.bench.system.EmbeddedContender;
 import io.synod.bench.system.Member;
 
 /** Benchmarks SOFA-JRaft. The members and the client communicate through Bolt, JRaft's own RPC library. */
-public final class JRaftContender implements Contender
+public final class JRaftContender implements EmbeddedContender
 {
     static final String GROUP = "bench";
 
@@ -41,11 +42,19 @@ public final class JRaftContender implements Contender
     }
 
     @Override
+    public boolean hasServers()
+    {
+        return true;
+    }
+
+    @Override
     public List<String> jvmOptions()
     {
         // The first flag keeps requests in order. JRaft sets it too, but too late: Bolt has already read it.
+        // With the default water mark, a connection refuses requests once 512 KiB wait to be written.
         return List.of(
-            "-Dbolt.rpc.dispatch-msg-list-in-default-executor=false", "-Djava.net.preferIPv4Stack=true");
+            "-Dbolt.rpc.dispatch-msg-list-in-default-executor=false", "-Djava.net.preferIPv4Stack=true",
+            "-Dbolt.channel_write_buf_high_water_mark=" + (16 << 20));
     }
 
     @Override
@@ -60,16 +69,35 @@ public final class JRaftContender implements Contender
     @Override
     public Member startMember(final ClusterSetup setup, final int memberId) throws Exception
     {
+        return asMember(start(setup, memberId, new Answers()));
+    }
+
+    @Override
+    public Bus join(final ClusterSetup setup, final int memberId, final Bus.Receiver receiver) throws Exception
+    {
+        final JRaftBus.Deliveries deliveries = new JRaftBus.Deliveries(receiver);
+        final RaftGroupService service = start(setup, memberId, deliveries);
+        return new JRaftBus(setup, service.getRaftNode(), asMember(service), deliveries);
+    }
+
+    private static Member asMember(final RaftGroupService service)
+    {
+        return Member.of(service.getRaftNode()::isLeader, () -> stop(service));
+    }
+
+    private static RaftGroupService start(final ClusterSetup setup, final int memberId, final StateMachine machine)
+        throws IOException
+    {
         Frame.register();
         // By default, JRaft would listen on all addresses of the machine.
         final BoltRpcServer server = new BoltRpcServer(
             new com.alipay.remoting.rpc.RpcServer("127.0.0.1", setup.port(memberId), true));
         RaftRpcServerFactory.addRaftRequestProcessors(server);
         final RaftGroupService service =
-            new RaftGroupService(GROUP, peer(setup, memberId), options(setup, memberId), server);
+            new RaftGroupService(GROUP, peer(setup, memberId), options(setup, memberId, machine), server);
         server.registerProcessor(new CommandsProcessor(service::getRaftNode));
-        final Node node = service.start();
-        return Member.of(node::isLeader, () -> stop(service));
+        service.start();
+        return service;
     }
 
     @Override
@@ -98,14 +126,15 @@ public final class JRaftContender implements Contender
         return setup.failOver() == ClusterSetup.FailOver.FAST ? FAST_ELECTION_DELAY_MS : DEFAULT_ELECTION_DELAY_MS;
     }
 
-    private static NodeOptions options(final ClusterSetup setup, final int memberId) throws IOException
+    private static NodeOptions options(final ClusterSetup setup, final int memberId, final StateMachine machine)
+        throws IOException
     {
         final Path directory = Files.createDirectories(setup.directoryOf(memberId));
         final NodeOptions options = new NodeOptions();
         options.setInitialConf(group(setup));
         options.setLogUri(directory.resolve("log").toString());
         options.setRaftMetaUri(directory.resolve("meta").toString());
-        options.setFsm(new Answers());
+        options.setFsm(machine);
         options.setElectionTimeoutMs(electionMs(setup));
         options.getRaftOptions().setMaxElectionDelayMs(electionDelayMs(setup));
         options.getRaftOptions().setSync(setup.isForced());
