@@ -17,6 +17,6 @@ public final class ConditionalContender extends SynodContender
     @Override
     public Client connect(final ClusterSetup setup)
     {
-        return new SynodLoadClient(newClient(setup), new SubjectTurns(setup, "item."));
+        return new SynodLoadClient(newPolledClient(setup), new SubjectTurns(setup, "item."));
     }
 }

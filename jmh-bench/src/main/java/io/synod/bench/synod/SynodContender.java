@@ -7,6 +7,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import org.agrona.CloseHelper;
 
@@ -34,6 +35,9 @@ public class SynodContender implements Contender
 
     /** The name of the option that makes each member serve HTTP, on its Synod port plus one. The value is ignored. */
     public static final String HTTP = "bench.http";
+
+    /** The name of the option that gives a client which polls an appender an I/O thread, if it is true. */
+    private static final String IO_THREAD = "bench.ioThread";
 
     @Override
     public String name()
@@ -93,7 +97,7 @@ public class SynodContender implements Contender
     @Override
     public Client connect(final ClusterSetup setup)
     {
-        return new SynodLoadClient(newClient(setup));
+        return new SynodLoadClient(newPolledClient(setup));
     }
 
     @Override
@@ -113,6 +117,17 @@ public class SynodContender implements Contender
     public static SynodClient newClient(final ClusterSetup setup)
     {
         return clientBuilder(setup, IntStream.range(0, setup.members())).connect();
+    }
+
+    /** Returns a client whose network work the caller's polls do. In 1.1.0 they always do, and there is no option. */
+    static SynodClient newPolledClient(final ClusterSetup setup)
+    {
+        final ClientBuilder builder = clientBuilder(setup, IntStream.range(0, setup.members()));
+        if (Stream.of(ClientBuilder.class.getMethods()).anyMatch(method -> "withoutIoThread".equals(method.getName())))
+        {
+            builder.option("ioThread", setup.options().getOrDefault(IO_THREAD, "false"));
+        }
+        return builder.connect();
     }
 
     public static ClientBuilder clientBuilder(final ClusterSetup setup, final IntStream memberIds)
