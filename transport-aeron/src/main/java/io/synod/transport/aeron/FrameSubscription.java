@@ -188,9 +188,18 @@ final class FrameSubscription implements AutoCloseable
         isRefused = false;
         for (int i = 0; count == 0 && !isRefused && i < subscription.imageCount(); i++)
         {
-            count = subscription.imageAtIndex(i).controlledPoll(fragments, fragmentLimit);
+            count = pollPastPadding(subscription.imageAtIndex(i), fragmentLimit);
         }
         return count;
+    }
+
+    /** Aeron's poll stops at the end of a term, and does not count the padding there. The stream would seem empty. */
+    private int pollPastPadding(final Image image, final int fragmentLimit)
+    {
+        final long position = image.position();
+        final int count = image.controlledPoll(fragments, fragmentLimit);
+        return count == 0 && !isRefused && image.position() != position ?
+            image.controlledPoll(fragments, fragmentLimit) : count;
     }
 
     /** The local address and the port that the system chose; null while they are unknown. */
