@@ -30,8 +30,7 @@ import io.synod.transport.keys.UnknownSecrets;
 
 /**
  * Owns an Aeron client, and the media driver too if it is embedded. All channels are created from a
- * {@code TransportDriver}, and belong to the thread that calls its {@link #doWork()}. Another thread or process gets a
- * separate instance from {@link #connect}.
+ * {@code TransportDriver}, and belong to the thread that calls its {@link #doWork()}.
  */
 @Internal
 public final class TransportDriver implements AutoCloseable
@@ -177,13 +176,6 @@ public final class TransportDriver implements AutoCloseable
             config.mtuLength(), config.loopbackMtuLength(), config.socketBufferLength(), config.receiverWindowLength());
     }
 
-    /** Connects to a media driver in another process or on another thread. The handler gets asynchronous errors. */
-    public static TransportDriver connect(final String directory, final ErrorHandler errorHandler)
-    {
-        return connect(
-            directory, new RunningClock(SystemNanoClock.INSTANCE, System.currentTimeMillis()), errorHandler);
-    }
-
     private static TransportDriver connect(
         final String directory, final RunningClock clock, final ErrorHandler errorHandler)
     {
@@ -323,7 +315,7 @@ public final class TransportDriver implements AutoCloseable
         return aeron;
     }
 
-    /** The directory of the driver's files, for {@link #connect} and for other Aeron programs on this machine. */
+    /** The directory of the driver's files, for other Aeron programs on this machine. */
     public String directory()
     {
         return directory.driver;

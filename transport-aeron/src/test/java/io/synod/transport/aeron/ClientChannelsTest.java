@@ -184,7 +184,7 @@ class ClientChannelsTest
             final CompletableFuture<Void> done = CompletableFuture.runAsync(() ->
             {
                 try (Client client = new Client(
-                    TransportDriver.connect(member.driver.directory(), error -> {}), CONFIG, members, "127.0.0.1"))
+                    TransportConfigs.connectTo(member.driver.directory()), CONFIG, members, "127.0.0.1"))
                 {
                     Await.until("sent", client::doWork, () -> client.send(0, frame));
                 }

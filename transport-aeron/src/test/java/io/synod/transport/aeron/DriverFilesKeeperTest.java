@@ -69,7 +69,7 @@ class DriverFilesKeeperTest
                 });
             }
             assertTrue(Files.exists(own));
-            TransportDriver.connect(member.driver.directory(), error -> {}).close();
+            TransportConfigs.connectTo(member.driver.directory()).close();
         }
         assertFalse(Files.exists(own));
     }

@@ -214,7 +214,7 @@ class LeftOversTest
             started[0] = launch(CONFIG.withDriverMode(DriverMode.SHARED).withDriverDirectory(dead.toString())));
         starter.start();
         // Found as soon as it runs, though its file was there before.
-        atOnce(() -> TransportDriver.connect(dead.toString(), error -> {})).close();
+        atOnce(() -> TransportConfigs.connectTo(dead.toString())).close();
         assertTrue(TransportDriver.isRunning(dead.toString()));
         starter.join();
         started[0].close();
@@ -226,7 +226,7 @@ class LeftOversTest
     void anExternalDriverThatDoesNotComeIsNamed()
     {
         final String refusal = assertThrows(ConfigException.class,
-            () -> TransportDriver.connect(temporary.toString(), error -> {})).getMessage();
+            () -> TransportConfigs.connectTo(temporary.toString())).getMessage();
         assertEquals("transport.driverDirectory=" + temporary + " has no running media driver: none started within " +
             "10000 ms; start it, or specify the directory of a running driver", refusal);
     }

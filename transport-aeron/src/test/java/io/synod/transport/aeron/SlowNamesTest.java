@@ -80,7 +80,7 @@ class SlowNamesTest
                 .aeronDirectoryName(directory.resolve("driver").toString())
                 .threadingMode(ThreadingMode.SHARED)
                 .nameResolver(ofTheDriver));
-            TransportDriver driver = TransportDriver.connect(media.aeronDirectoryName(), error -> {});
+            TransportDriver driver = TransportConfigs.connectTo(media.aeronDirectoryName());
             ClientIngress ingress = new ClientIngress(driver, CONFIG, members, ListenAddress.of(members.address(0), ""),
                 target -> false, names);
             Client client = new Client(CONFIG, members, "127.0.0.1"))

@@ -52,4 +52,10 @@ final class TransportConfigs
     {
         return old.withDriverDirectory(directory).withDriverMode(DriverMode.EXTERNAL);
     }
+
+    /** Connects to a running media driver, and ignores its errors. */
+    static TransportDriver connectTo(final String directory)
+    {
+        return TransportDriver.launch(withExternalDriver(TransportConfig.defaults(), directory), error -> {});
+    }
 }
