@@ -102,7 +102,10 @@ public final class FutureClient extends LoopTask
         return commands.hasFailed();
     }
 
-    /** Runs an administrative call on the loop, which also completes the future. Cancelling it ends the call. */
+    /**
+     * Runs an administrative call on the loop. Cancelling the future ends the call. The loop completes the future, so
+     * the application must get none that depends on it: even an asynchronous stage passes a failure on at once.
+     */
     public CompletableFuture<Void> call(final AdminCall call)
     {
         final CompletableFuture<Void> over = adminCalls.add(call);
@@ -117,7 +120,7 @@ public final class FutureClient extends LoopTask
      * @param result returns the result when the call is over, or throws.
      */
     @SuppressWarnings("FutureReturnValueIgnored")
-    <T> CompletableFuture<T> call(final AdminCall call, final Supplier<T> result)
+    public <T> CompletableFuture<T> call(final AdminCall call, final Supplier<T> result)
     {
         final AppendFuture<T> future = new AppendFuture<>(context, this::waitCause);
         final CompletableFuture<Void> over = call(call);
@@ -302,5 +305,7 @@ public final class FutureClient extends LoopTask
         use(null);
         countBuffer(0);
         forget();
+        // If no thread can be started, this throws, and the loop repeats this method.
+        context.wakeUps.flush();
     }
 }

@@ -125,7 +125,7 @@ final class LogDescriber
     {
         return connector.futures.client().call(ask(nodes, waitedNs -> !nodes.isEmpty() &&
             (areAllIn(nodes, union(status -> status.voters | status.learners())) ||
-            (waitedNs >= LEAST_WAIT_NS && areAllIn(nodes, running())))));
+            (waitedNs >= LEAST_WAIT_NS && areAllIn(nodes, running())))), () -> null);
     }
 
     private long running()
@@ -188,7 +188,8 @@ final class LogDescriber
         route.update(entry.id(), entry.nodes());
         final long awaited = entry.actual().members() & ~(entry.absent() & entry.actual().voters()) & running();
         final Map<Integer, MemberStatus> statuses = new ConcurrentHashMap<>();
-        return connector.open(route, entry.options(), 0).call(ask(statuses, waitedNs -> areAllIn(statuses, awaited)))
+        return connector.open(route, entry.options(), 0).futures().client()
+            .call(ask(statuses, waitedNs -> areAllIn(statuses, awaited)), () -> null)
             .thenComposeAsync(asked ->
             {
                 if (areAllIn(statuses, entry.nodes()) && statuses.values().stream().allMatch(each -> each.isSealed))
