@@ -63,14 +63,14 @@ final class CallbackWakeUps
         }
     }
 
-    /** Wakes the thread now, if any future is waiting for it. */
+    /** Wakes the thread now, if any future is waiting for it. If that throws, the next call tries again. */
     void flush()
     {
         if (deferred > 0)
         {
+            wake.run();
             deferred = 0;
             isUrgent = false;
-            wake.run();
         }
     }
 }

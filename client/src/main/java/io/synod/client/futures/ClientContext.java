@@ -95,6 +95,12 @@ final class ClientContext implements AppendFuture.Owner
     }
 
     @Override
+    public boolean runsOnCallers()
+    {
+        return loop.host().runsOnCallers();
+    }
+
+    @Override
     public void unpark(final Thread waiter)
     {
         if (loop.isInside() && !wakeUps.tryWakeWaiter())

@@ -98,7 +98,7 @@ final class QueueCapacity implements AppendFuture.Owner
             requests.overdraw(bytes);
             permits.overdraw();
         }
-        else if (context.loop.host().runsOnCallers() && !context.callbacks.isInside())
+        else if (runsOnCallers() && !context.callbacks.isInside())
         {
             stepUntilAcquired(length);
         }
@@ -202,6 +202,12 @@ final class QueueCapacity implements AppendFuture.Owner
     public void park(final long maxNs)
     {
         context.park(maxNs);
+    }
+
+    @Override
+    public boolean runsOnCallers()
+    {
+        return context.runsOnCallers();
     }
 
     @Override

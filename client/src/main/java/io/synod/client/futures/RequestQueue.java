@@ -286,6 +286,7 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         return capacity.isBackedUp();
     }
 
+    /** Returns false if the caller must try again. */
     private boolean tryWake()
     {
         try
@@ -295,7 +296,13 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         }
         catch (final OutOfMemoryError ex)
         {
-            return false;
+            // A step must not wait until a thread can be started. The end of the visit tries again.
+            final boolean isInStep = context.loop.isInside();
+            if (isInStep)
+            {
+                context.wakeUps.onSettled(true);
+            }
+            return isInStep;
         }
     }
 

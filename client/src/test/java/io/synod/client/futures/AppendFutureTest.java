@@ -25,7 +25,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 final class AppendFutureTest
 {
     private final Semaphore room = new Semaphore(0);
-    private final AppendFuture<Long> future = new AppendFuture<>(length -> room.release(), () -> WaitCause.NONE);
+    private final AppendFuture.Owner owner = length -> room.release();
+    private final AppendFuture<Long> future = new AppendFuture<>(owner, () -> WaitCause.NONE);
     private final CompletableFuture<Long> callback = future.thenApply(sequence -> sequence + 1);
 
     @Test
@@ -76,7 +77,7 @@ final class AppendFutureTest
     {
         final List<Thread> threads = new ArrayList<>();
         final CompletableFuture<Object> got = startWaiting(future::get, threads);
-        assertSame(future, LockSupport.getBlocker(threads.get(0)));
+        assertSame(owner, LockSupport.getBlocker(threads.get(0)));
         assertFalse(future.isDone());
 
         future.settle(5L, null);

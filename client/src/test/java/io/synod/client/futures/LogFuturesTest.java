@@ -3,9 +3,14 @@ package io.synod.client.futures;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 import org.junit.jupiter.api.Test;
@@ -35,8 +40,20 @@ final class LogFuturesTest
 
     private LogFutures newFutures()
     {
-        return new LogFutures(loop, Callbacks.onThreads(),
-            task -> new RemoteClient(loop.connect(task, null), Members.NOBODY, 1), () -> {});
+        return newFutures(Callbacks.onThreads());
+    }
+
+    private LogFutures newFutures(final Callbacks callbacks)
+    {
+        return new LogFutures(
+            loop, callbacks, task -> new RemoteClient(loop.connect(task, null), Members.NOBODY, 1), () -> {});
+    }
+
+    /** Returns the future of a command that the next step fails. */
+    private CompletableFuture<Long> appendWithoutChannels(final LogFutures futures)
+    {
+        transport.opening = CompletableFuture.failedFuture(new IllegalStateException("no such host"));
+        return futures.client().commands().tryAdd(Request.command(new byte[1], Outcome.SEQUENCE));
     }
 
     @Test
@@ -126,6 +143,81 @@ final class LogFuturesTest
             futures.onFault(fault);
 
             assertSame(fault, assertThrows(ExecutionException.class, waiting::get).getCause().getCause());
+        }
+    }
+
+    @Test
+    void aCallerRunsTheLoopAfterItsFirstWaitHasTimedOut()
+    {
+        try (LogFutures futures = newFutures())
+        {
+            final CompletableFuture<Long> future = appendWithoutChannels(futures);
+            assertThrows(TimeoutException.class, () -> future.get(0, TimeUnit.SECONDS));
+
+            assertThrows(ExecutionException.class, () -> future.get(10, TimeUnit.SECONDS));
+        }
+    }
+
+    @Test
+    void aCallerInAForkJoinPoolRunsTheLoop() throws Exception
+    {
+        final ForkJoinPool pool = new ForkJoinPool(1);
+        try (LogFutures futures = newFutures())
+        {
+            final CompletableFuture<Long> future = appendWithoutChannels(futures);
+
+            CompletableFuture.runAsync(
+                () -> assertThrows(ExecutionException.class, () -> future.get(10, TimeUnit.SECONDS)), pool).get();
+        }
+        finally
+        {
+            pool.shutdown();
+        }
+    }
+
+    @Test
+    @Timeout(value = 10, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void anInterruptedCallerOfJoinRunsTheLoop()
+    {
+        try (LogFutures futures = newFutures())
+        {
+            final CompletableFuture<Long> future = appendWithoutChannels(futures);
+            Thread.currentThread().interrupt();
+
+            assertThrows(CompletionException.class, future::join);
+            assertTrue(Thread.interrupted());
+        }
+    }
+
+    @Test
+    void aStepDoesNotWaitUntilAThreadCanBeStarted()
+    {
+        final AtomicInteger refusals = new AtomicInteger();
+        final AtomicBoolean hasThreads = new AtomicBoolean(true);
+        final Callbacks callbacks = Callbacks.on(task ->
+        {
+            if (!hasThreads.get())
+            {
+                refusals.incrementAndGet();
+                throw new OutOfMemoryError("unable to create native thread");
+            }
+            task.run();
+        });
+        try (LogFutures futures = newFutures(callbacks))
+        {
+            final CompletableFuture<Long> future = appendWithoutChannels(futures);
+            final CompletableFuture<Long> callback = future.exceptionally(failure -> 0L);
+            hasThreads.set(false);
+
+            loop.doWork();
+            assertTrue(future.isCompletedExceptionally());
+            assertFalse(callback.isDone());
+            assertTrue(refusals.get() < 10, refusals + " attempts in one step");
+
+            hasThreads.set(true);
+            transport.nowNs += TimeUnit.MILLISECONDS.toNanos(10);
+            loop.doWork();
+            assertTrue(callback.isDone());
         }
     }
 }

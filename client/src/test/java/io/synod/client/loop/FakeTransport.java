@@ -4,6 +4,7 @@ package io.synod.client.loop;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import io.synod.client.ClientTimes;
 import io.synod.transport.aeron.FrameHandler;
@@ -18,10 +19,12 @@ public final class FakeTransport implements ClientTransport, MemberChannels
 
     /** What the next attempts to open return; null for open channels at once. */
     public CompletableFuture<MemberChannels> opening;
-    long nowNs;
+    public long nowNs;
     int opened;
     int closed;
     boolean isLost;
+    /** What {@link #openCommands} returns. */
+    Supplier<CommandChannel> commands;
     /** Whether the links are up. They then take every frame. */
     boolean isConnected;
 
@@ -119,7 +122,7 @@ public final class FakeTransport implements ClientTransport, MemberChannels
     @Override
     public CommandChannel openCommands()
     {
-        throw new UnsupportedOperationException("no member sends commands");
+        return commands.get();
     }
 
     @Override
