@@ -51,6 +51,8 @@ public final class ClientLoop
     private final ToIntFunction<LoopTask> visitor = this::visit;
     /** Null between steps. Not volatile, because a thread compares it only with itself. */
     private Thread stepping;
+    /** Whether a full heap has interrupted {@link #loseChannels}. */
+    private boolean isLosing;
     private volatile Runnable nodeSearch = () -> {};
     private volatile boolean mayLinger = true;
     /** Whether the last step has left no task and no open channels. */
@@ -274,6 +276,11 @@ public final class ClientLoop
 
     private int runChannels()
     {
+        if (isLosing)
+        {
+            loseChannels(null);
+            return 1;
+        }
         final MemberAddresses moved =
             directory.isCheckDue() ? directory.changedAddresses(id -> channels.link(id).isConnected()) : null;
         if (moved != null)
@@ -302,15 +309,17 @@ public final class ClientLoop
     {
         try
         {
+            isLosing = true;
             connections.closeStreams();
             channels.lose();
             connections.markAllReady();
+            isLosing = false;
             schedule.visitReady(visitor);
             diagnosis.onLoss(cause, nowNs);
         }
         catch (final OutOfMemoryError ex)
         {
-            // The channels fail again in the next step.
+            // The next step with open channels starts again, because they may now be half closed.
         }
     }
 

@@ -3,6 +3,7 @@ package io.synod.client.loop;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
@@ -10,6 +11,7 @@ import org.agrona.LangUtil;
 import org.junit.jupiter.api.Test;
 
 import io.synod.client.ClientCore;
+import io.synod.transport.aeron.ControlledFrameHandler;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -74,6 +76,45 @@ final class ClientLoopTest
         protected void onOpenFailure(final Throwable cause)
         {
             openFailure = cause;
+        }
+    }
+
+    private record SilentStream(Runnable onClose) implements CommandChannel
+    {
+        @Override
+        public int streamId()
+        {
+            return 2;
+        }
+
+        @Override
+        public boolean isOpen()
+        {
+            return true;
+        }
+
+        @Override
+        public int poll(final ControlledFrameHandler handler, final int fragmentLimit)
+        {
+            return 0;
+        }
+
+        @Override
+        public long datagrams(final int memberId)
+        {
+            return 0;
+        }
+
+        @Override
+        public long commandBytes(final int memberId)
+        {
+            return 0;
+        }
+
+        @Override
+        public void close()
+        {
+            onClose.run();
         }
     }
 
@@ -158,6 +199,30 @@ final class ClientLoopTest
         assertEquals(List.of(2, 1), List.of(transport.opened, transport.closed));
         assertNotEquals(id, task.connection.connectionId());
         assertNull(task.failure);
+    }
+
+    @Test
+    void aFullHeapDoesNotLeaveTheChannelsHalfClosed()
+    {
+        final AtomicInteger closes = new AtomicInteger();
+        transport.commands = () -> new SilentStream(() ->
+        {
+            if (closes.incrementAndGet() == 2)
+            {
+                throw new OutOfMemoryError();
+            }
+        });
+        final List<Task> readers = List.of(new Task(), new Task());
+        settle();
+        readers.forEach(reader -> reader.connection.openCommands(ClientConnection.Stream.DEDICATED));
+
+        transport.isLost = true;
+        loop.doWork();
+        // The full heap was also what had made the transport fail.
+        transport.isLost = false;
+        pass(2);
+
+        assertEquals(List.of(2, 1), List.of(transport.opened, transport.closed));
     }
 
     @Test
