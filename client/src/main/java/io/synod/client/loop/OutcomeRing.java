@@ -39,6 +39,8 @@ final class OutcomeRing
     final AckHandler acks = new Acks();
     final AnswerHandler answers = new Answers();
     final RecordRing ring = new RecordRing();
+    /** Whether the application will never poll again. The results of commands are then dropped. */
+    volatile boolean isAbandoned;
 
     /** What each side has counted. */
     static final class Counts
@@ -226,8 +228,11 @@ final class OutcomeRing
         public void onResult(
             final long requestId, final long sequence, final DirectBuffer buffer, final int offset, final int length)
         {
-            final int at = put(RESULT, requestIdOf(requestId), sequence, 0, length);
-            ring.claimed().putBytes(at, buffer, offset, length);
+            if (!isAbandoned)
+            {
+                final int at = put(RESULT, requestIdOf(requestId), sequence, 0, length);
+                ring.claimed().putBytes(at, buffer, offset, length);
+            }
         }
     }
 

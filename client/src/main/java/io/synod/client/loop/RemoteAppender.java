@@ -347,7 +347,7 @@ public final class RemoteAppender extends ExclusiveHandle implements Appender
             return;
         }
         final CloseWait wait = closeWait == null ? new CloseWait(loop.nanoTime()) : closeWait;
-        task.isFlushing = true;
+        outcomes.isAbandoned = true;
         task.signal();
         RuntimeException failure = null;
         try

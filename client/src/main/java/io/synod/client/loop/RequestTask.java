@@ -41,8 +41,6 @@ final class RequestTask extends HandleTask
     volatile boolean isSending;
     /** Whether requests are held back until the application has polled. */
     volatile boolean isPaused;
-    /** Whether the application will never poll again, so that answers need no space. */
-    volatile boolean isFlushing;
 
     private final RemoteClient.Opener opener;
     private final RemoteAppender.Kind kind;
@@ -92,7 +90,7 @@ final class RequestTask extends HandleTask
             connect();
             onTime(nowNs);
         }
-        final boolean isFull = !isFlushing && outcomes.ring.waitingBytes() >= maxOutcomeBytes;
+        final boolean isFull = !outcomes.isAbandoned && outcomes.ring.waitingBytes() >= maxOutcomeBytes;
         client.core().pause(isFull, isFull);
         if (isPaused != isFull)
         {

@@ -3,7 +3,9 @@ package io.synod.client.loop;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
+import org.agrona.collections.MutableLong;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -19,14 +21,30 @@ import io.synod.transport.client.MemberState;
 import io.synod.transport.client.SessionEnd;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What happens to a command whose offer has seen an outdated state. The test plays the loop's host and the leader. */
+/** An appender's two rings. The test plays the loop's host and the leader. */
 final class RemoteAppenderTest
 {
     private static final long SESSION = 7;
 
     private final FakeTransport transport = new FakeTransport();
-    private final ClientLoop loop = transport.newLoop(unused -> () -> {});
+    /** What happens while the application waits for the loop. */
+    private Runnable whileParked = this::visit;
+    private final ClientLoop loop = transport.newLoop(unused -> new LoopHost()
+    {
+        @Override
+        public void wake()
+        {
+            // The test takes each step.
+        }
+
+        @Override
+        public void park(final long maxNs)
+        {
+            whileParked.run();
+        }
+    });
     private final List<String> outcomes = new ArrayList<>();
     private final AckHandler handler = new AckHandler()
     {
@@ -48,12 +66,14 @@ final class RemoteAppenderTest
             outcomes.add(requestId + " refused " + reason);
         }
     };
+    private RequestTask task;
     private ClientCore core;
     private long nonce;
     private Appender appender;
 
-    private RemoteClient open(final LoopTask task)
+    private RemoteClient open(final LoopTask opening)
     {
+        task = (RequestTask)opening;
         final ClientConnection connection = loop.connect(task, null);
         final RemoteClient client = new RemoteClient(connection, Members.NOBODY, 0);
         core = client.core();
@@ -64,9 +84,13 @@ final class RemoteAppenderTest
     @BeforeEach
     void connect()
     {
+        connect(RemoteAppender.Kind.APPENDER);
+    }
+
+    private void connect(final RemoteAppender.Kind kind)
+    {
         transport.isConnected = true;
-        appender =
-            new RemoteAppender(new LogEndpoint(loop, null, this::open, 0), RemoteAppender.Kind.APPENDER, closed -> {});
+        appender = new RemoteAppender(new LogEndpoint(loop, null, this::open, 0), kind, closed -> {});
         visit();
         lead(64);
         core.onSessionOpened(0, nonce, SESSION);
@@ -135,5 +159,30 @@ final class RemoteAppenderTest
         appender.poll(handler);
 
         assertEquals(List.of("1 unknown", "2 refused " + Appender.AFTER_GAP, "3 at 20"), outcomes);
+    }
+
+    @Test
+    void closingKeepsNoResults()
+    {
+        final UnsafeBuffer result = new UnsafeBuffer(new byte[1 << 20]);
+        final MutableLong kept = new MutableLong(-1);
+        connect(RemoteAppender.Kind.SUBMITTER);
+        offer(8);
+        visit();
+        whileParked = () ->
+        {
+            core.onResult(0, SESSION, 1, 11, result, 0, result.capacity());
+            acknowledge(SESSION, 1, 11);
+            kept.set(task.outcomes.ring.waitingBytes());
+            whileParked = () ->
+            {
+                transport.nowNs += TimeUnit.SECONDS.toNanos(1);
+                visit();
+            };
+        };
+
+        appender.close();
+
+        assertTrue(kept.get() > 0 && kept.get() < result.capacity(), kept + " bytes");
     }
 }
