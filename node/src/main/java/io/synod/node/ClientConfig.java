@@ -97,7 +97,7 @@ public record ClientConfig(
     {
         final AeronTransport aeron = new AeronTransport(transport, responseHost);
         return new ClientLoop(LoopEnvironment.system(() -> null), aeron, members, clientIdentity(), times,
-            loop -> ioThread ? new LoopThread(loop, aeron::sockets, null) : new CallerHost(loop));
+            loop -> ioThread ? new LoopThread(loop, aeron::sockets) : new CallerHost(loop));
     }
 
     /** Creates a loop that runs on its callers, and keeps to these members. The caller must close it. */

@@ -108,7 +108,7 @@ final class ReplicaManagerTest
         final AeronTransport aeron = new AeronTransport(config.transport(), "127.0.0.1");
         final ClientLoop loop = new ClientLoop(LoopEnvironment.system(() -> null), aeron, config.members(),
             new ClientIdentity(config.clientIdentity().clusterId(), id), ClientTimes.defaults(),
-            hosted -> new LoopThread(hosted, aeron::sockets, null));
+            hosted -> new LoopThread(hosted, aeron::sockets));
         final RemoteClient.Opener opener = task -> new RemoteClient(loop.connect(task, null), Members.NOBODY, 1024);
         return new RemoteAppender(
             new LogEndpoint(loop, null, opener, 1024), RemoteAppender.Kind.APPENDER, closed -> loop.close());

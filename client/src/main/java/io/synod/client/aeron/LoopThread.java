@@ -28,22 +28,15 @@ public final class LoopThread implements LoopHost
 
     private final ClientLoop loop;
     private final Supplier<Sleeper> sleepers;
-    private final IdleStrategy polling;
     private final Sleeper plain = new Sleeper();
     private final AtomicBoolean isRunning = new AtomicBoolean();
     private volatile Sleeper sleeper = plain;
 
-    /**
-     * Starts no thread yet.
-     *
-     * @param sleepers returns the sleeper that arriving frames wake; null while there is none.
-     * @param polling  the idle strategy of a thread that never sleeps; null to sleep.
-     */
-    public LoopThread(final ClientLoop loop, final Supplier<Sleeper> sleepers, final IdleStrategy polling)
+    /** Starts no thread yet. {@code sleepers} returns the sleeper that arriving frames wake, or null. */
+    public LoopThread(final ClientLoop loop, final Supplier<Sleeper> sleepers)
     {
         this.loop = loop;
         this.sleepers = sleepers;
-        this.polling = polling;
     }
 
     @Override
@@ -120,9 +113,9 @@ public final class LoopThread implements LoopHost
     {
         final Sleeper woken = sleepers.get();
         final Sleeper next = woken == null ? plain : woken;
-        if (polling != null || current != null && next.equals(sleeper))
+        if (current != null && next.equals(sleeper))
         {
-            return polling != null ? polling : current;
+            return current;
         }
         sleeper.cancel();
         sleeper = next;
