@@ -25,7 +25,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 final class ClientHandOverTest
 {
     private static final String OPENED = "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED";
-    private static final int TESTS = 19;
+    private static final int TESTS = 21;
 
     @BeforeAll
     static void leaveToTheLongForm()

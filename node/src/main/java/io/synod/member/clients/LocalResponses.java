@@ -6,6 +6,7 @@ import java.util.List;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.client.loop.FrameQueue;
 import io.synod.transport.aeron.ControlledFrameHandler;
 import io.synod.transport.aeron.ResponseStream;
 

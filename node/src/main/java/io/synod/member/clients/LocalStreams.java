@@ -3,6 +3,7 @@ package io.synod.member.clients;
 
 import org.agrona.collections.Int2ObjectHashMap;
 
+import io.synod.client.loop.FrameQueue;
 import io.synod.transport.aeron.ClientStreams;
 import io.synod.transport.aeron.ControlledFrameHandler;
 import io.synod.transport.aeron.ResponseStream;

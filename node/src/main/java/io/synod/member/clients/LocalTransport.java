@@ -7,6 +7,7 @@ import org.agrona.DirectBuffer;
 
 import io.synod.client.loop.ClientTransport;
 import io.synod.client.loop.CommandChannel;
+import io.synod.client.loop.FrameQueue;
 import io.synod.client.loop.MemberChannels;
 import io.synod.transport.aeron.ControlledFrameHandler;
 import io.synod.transport.aeron.FrameHandler;

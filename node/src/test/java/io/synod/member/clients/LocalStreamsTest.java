@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
+import io.synod.client.loop.FrameQueue;
 import io.synod.transport.aeron.ClientStreams;
 import io.synod.transport.aeron.ControlledFrameHandler;
 import io.synod.transport.aeron.ResponseStream;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.member.clients;
+package io.synod.client.loop;
 
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -16,10 +16,10 @@ import io.synod.transport.client.LinkSink;
  * The reader normally keeps up, so the buffer is not a ring: the writer starts at its beginning again whenever it finds
  * the queue empty. Single frames thus stay in the same cache lines. The buffer grows to hold the longest burst.
  */
-final class FrameQueue implements LinkSink
+public final class FrameQueue implements LinkSink
 {
     /** No frame is added beyond this offset. A longer frame waits until the queue is empty. */
-    static final int MAX_LENGTH = 256 << 10;
+    public static final int MAX_LENGTH = 256 << 10;
 
     /** Each frame is preceded by its length. */
     private static final int HEAD_LENGTH = Long.BYTES;
@@ -89,7 +89,7 @@ final class FrameQueue implements LinkSink
      * Passes frames to a handler in order, and returns their number. A frame that the handler declines is passed again
      * by the next call. Frames that are added meanwhile wait for the next call too.
      */
-    int poll(final ControlledFrameHandler handler)
+    public int poll(final ControlledFrameHandler handler)
     {
         final long limit = written.getAcquire();
         long position = read.getPlain();

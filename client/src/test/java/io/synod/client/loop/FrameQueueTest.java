@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.member.clients;
+package io.synod.client.loop;
 
 import java.util.ArrayList;
 import java.util.List;
