@@ -5,6 +5,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
@@ -98,11 +100,12 @@ final class ClientThreadsTest
             Subscription subscription = bus.client.subscribe(Start.beginning(), Bus.IGNORE))
         {
             final long last = bus.fill(20_000, 1000);
+            final Executor timer = CompletableFuture.delayedExecutor(300, TimeUnit.MILLISECONDS);
             int most = 0;
             while (most < 2000 && subscription.nextSequence() <= last)
             {
-                TimeUnit.MILLISECONDS.sleep(300);
-                most = Math.max(most, subscription.poll(Integer.MAX_VALUE));
+                most = Math.max(most, Bus.get(CompletableFuture.supplyAsync(
+                    () -> subscription.poll(Integer.MAX_VALUE), timer)));
             }
             assertTrue(most >= 2000, "at most " + most + " commands in a poll");
         }
