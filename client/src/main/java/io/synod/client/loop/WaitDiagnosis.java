@@ -62,9 +62,26 @@ final class WaitDiagnosis
         if (!isProbing && (!isKnown || nowNs - foundNs >= PROBE_INTERVAL_NS))
         {
             isProbing = true;
-            environment.background().execute( () -> probe(members, wasServed));
+            if (!tryStart(() -> probe(members, wasServed)))
+            {
+                isProbing = false;
+            }
         }
         return isKnown ? found : WaitCause.CONNECTING;
+    }
+
+    /** Returns false if no thread can be started. That must not fail the connection that is waiting. */
+    private boolean tryStart(final Runnable task)
+    {
+        try
+        {
+            environment.background().execute(task);
+            return true;
+        }
+        catch (final OutOfMemoryError ex)
+        {
+            return false;
+        }
     }
 
     private void probe(final MemberAddresses members, final boolean wasServed)
@@ -93,7 +110,7 @@ final class WaitDiagnosis
         if (failure != null && !(failure instanceof AgentTerminationException) &&
             claimWarning(new WaitCause(Reason.FAULTED, failure.getClass().getName()), nowNs))
         {
-            environment.background().execute(() -> System.getLogger("io.synod")
+            tryStart(() -> System.getLogger("io.synod")
                 .log(Level.WARNING, "the client's transport has failed, and is opened again", failure));
         }
     }
@@ -109,7 +126,7 @@ final class WaitDiagnosis
     {
         if (claimWarning(cause, nowNs))
         {
-            environment.background().execute( () -> System.getLogger("io.synod").log(Level.WARNING, who +
+            tryStart(() -> System.getLogger("io.synod").log(Level.WARNING, who +
                 " has waited for " + TimeUnit.NANOSECONDS.toSeconds(waitedNs) + " s, and is still waiting: " +
                 cause.text()));
         }
