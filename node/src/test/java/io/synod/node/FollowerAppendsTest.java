@@ -7,20 +7,30 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.synod.Append;
+import io.synod.ConflictException;
 import io.synod.LogOptions;
+import io.synod.LogProducer;
 import io.synod.OrderedLog;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
 import io.synod.member.metrics.Metric;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A follower acknowledges the commands of its own client, on three real members. */
@@ -33,14 +43,35 @@ final class FollowerAppendsTest
     /** The number of commands so far. Each has its expected sequence as its contents. */
     private long count;
 
+    private byte[] nextCommand()
+    {
+        return ByteBuffer.allocate(8).order(ByteOrder.nativeOrder()).putLong(++count).array();
+    }
+
     private CompletableFuture<Long> append(final SynodNode node)
     {
-        return node.appendAsync(ByteBuffer.allocate(8).order(ByteOrder.nativeOrder()).putLong(++count).array());
+        return node.appendAsync(nextCommand());
+    }
+
+    private static double omittedAcks(final SynodNode leader)
+    {
+        return MemberPagesTest.sampleOf(leader.metrics(), "synod_omitted_acks_total");
+    }
+
+    /** Repeats a round of requests until the leader has omitted acknowledgements of them. */
+    private static void repeatUntilOmitted(final SynodNode leader, final Runnable round)
+    {
+        TestCluster.await("the leader leaves acknowledgements to the follower", () ->
+        {
+            final double before = omittedAcks(leader);
+            round.run();
+            return omittedAcks(leader) > before;
+        });
     }
 
     private void appendUntilTheLeaderOmitsAcks(final SynodNode follower, final SynodNode leader)
     {
-        TestCluster.await("the leader leaves acknowledgements to the follower", () ->
+        repeatUntilOmitted(leader, () ->
         {
             for (int i = 0; i < 20; i++)
             {
@@ -48,8 +79,107 @@ final class FollowerAppendsTest
                 assertEquals(count, sequence);
             }
             assertTrue(follower.endSequence().join() > count, "a linearizable read includes the commands");
-            return MemberPagesTest.sampleOf(leader.metrics(), "synod_omitted_acks_total") > 0;
         });
+    }
+
+    private static <T extends Throwable> T failureOf(final Class<T> type, final CompletableFuture<?> future)
+    {
+        return assertInstanceOf(type, assertThrows(CompletionException.class, future::join).getCause());
+    }
+
+    private void assertLogIsComplete(final SynodNode node)
+    {
+        assertEquals(count + 1, node.endSequence().join());
+        assertEquals(LongStream.rangeClosed(1, count).boxed().toList(), TestCluster.read(node, (int)count));
+    }
+
+    @Test
+    void resultsComeFromASilentLeaderAndFromItsSuccessor()
+    {
+        try (TestCluster cluster = new TestCluster(directory, 3, member ->
+            (command, reply) -> reply.reply(command.buffer(), command.offset(), command.length())))
+        {
+            final int first = cluster.leader();
+            final SynodNode follower = cluster.node((first + 1) % 3);
+            repeatUntilOmitted(cluster.node(first), () -> submit(follower, () -> {}));
+
+            submit(follower, () -> cluster.stop(first));
+
+            assertLogIsComplete(follower);
+        }
+    }
+
+    /** Submits a pipeline of commands, runs an action in the middle of it, and checks that each is echoed. */
+    private void submit(final SynodNode node, final Runnable meanwhile)
+    {
+        final List<byte[]> commands = Stream.generate(this::nextCommand).limit(50).toList();
+        final List<CompletableFuture<byte[]>> results = new ArrayList<>();
+        for (final byte[] command : commands)
+        {
+            results.add(node.submitAsync(command));
+            if (results.size() == commands.size() / 2)
+            {
+                meanwhile.run();
+            }
+        }
+        IntStream.range(0, commands.size()).forEach(i -> assertArrayEquals(commands.get(i), results.get(i).join()));
+    }
+
+    @Test
+    void aFollowerReportsWhichConditionHasLost()
+    {
+        try (TestCluster cluster = new TestCluster(directory, 3, null))
+        {
+            final SynodNode leader = cluster.node(cluster.leader());
+            final SynodNode follower = cluster.node((cluster.leader() + 1) % 3);
+
+            repeatUntilOmitted(leader, () -> IntStream.range(0, 10).forEach(i -> competeForSubject(follower)));
+
+            assertLogIsComplete(follower);
+        }
+    }
+
+    /** Both conditions name the last acknowledged command, which the leader may not have decided yet. */
+    private void competeForSubject(final SynodNode node)
+    {
+        final long seen = count;
+        final CompletableFuture<Long> winner =
+            node.publishAsync(Append.to("account", nextCommand()).unlessSubjectAfter(seen));
+        final CompletableFuture<Long> loser =
+            node.publishAsync(Append.to("account", new byte[8]).unlessSubjectAfter(seen));
+
+        assertEquals(count, winner.join());
+        assertEquals(count, failureOf(ConflictException.class, loser).sequence());
+    }
+
+    @Test
+    void aFollowerAcknowledgesNothingThatAFencedProducerHasNotStored()
+    {
+        try (TestCluster cluster = new TestCluster(directory, 3, null))
+        {
+            final int leader = cluster.leader();
+            final SynodNode follower = cluster.node((leader + 1) % 3);
+            final LogProducer old = follower.openProducer("importer").join();
+            repeatUntilOmitted(cluster.node(leader),
+                () -> IntStream.range(0, 20).forEach(i -> assertEquals(count + 1, produce(old).join())));
+            final long stored = count;
+
+            try (LogProducer successor = cluster.node((leader + 2) % 3).openProducer("importer").join())
+            {
+                assertEquals(stored, successor.lastNumber());
+                // The successor's command gets the number and the sequence that the fenced one would have had.
+                final CompletableFuture<Long> fenced = old.appendAllAsync(stored + 1, List.of(new byte[8]));
+                assertEquals(stored + 1, produce(successor).join());
+                assertEquals(Reason.PRODUCER_FENCED, failureOf(SynodException.class, fenced).reason());
+            }
+            old.close();
+            assertLogIsComplete(follower);
+        }
+    }
+
+    private CompletableFuture<Long> produce(final LogProducer producer)
+    {
+        return producer.appendAllAsync(count + 1, List.of(nextCommand()));
     }
 
     @Test
@@ -96,7 +226,7 @@ final class FollowerAppendsTest
             final int second = cluster.leader();
             final SynodNode remaining = cluster.node(3 - first - second);
             appendUntilTheLeaderOmitsAcks(remaining, cluster.node(second));
-            assertEquals(LongStream.rangeClosed(1, count).boxed().toList(), TestCluster.read(remaining, (int)count));
+            assertLogIsComplete(remaining);
         }
     }
 }
