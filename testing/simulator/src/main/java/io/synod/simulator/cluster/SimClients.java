@@ -69,8 +69,9 @@ public final class SimClients
         final long keepAliveNs = options.clients().sessionTimeoutNs() / 6;
         final long heartbeatNs = options.timing().heartbeatIntervalNs();
         final long retryNs = options.timing().leaderTimeoutNs() / 2;
-        return new ClientTimes(
-            heartbeatNs / 2, keepAliveNs, 2 * keepAliveNs + 4 * heartbeatNs, retryNs, 3 * retryNs / 4);
+        // A client sees an acknowledgement only at its next poll.
+        final long ownAckNs = retryNs / 2 + 2 * options.clients().pauseNs();
+        return new ClientTimes(heartbeatNs / 2, keepAliveNs, 2 * keepAliveNs + 4 * heartbeatNs, retryNs, ownAckNs);
     }
 
     public SimLinks newLinks(final SimRandom random)

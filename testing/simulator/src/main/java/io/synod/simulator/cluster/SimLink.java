@@ -104,7 +104,8 @@ public final class SimLink extends SimPart
             noteAppends(head, headLength, body, bodyOffset, length);
         }
         // A sleeping replica does not poll, so its node wakes it for each frame.
-        if (isConnected && (random.chance(WAKES_MEMBER) || isCalm && member.isNamedLog() || onArrival != null))
+        final boolean isPrompt = isLocal || isCalm && member.isNamedLog() || onArrival != null;
+        if (isConnected && (random.chance(WAKES_MEMBER) || isPrompt))
         {
             events.after(arrivesNs - events.nowNs(), member::wake);
         }

@@ -29,6 +29,7 @@ public final class SimLinks implements MemberLinks
     /** A subscriber's flow-control window. It is small, so that credit runs out often. */
     private static final int CREDIT_WINDOW = 1024;
 
+    private final SimCluster cluster;
     private final long connectionId;
     private final ClientIdentity identity;
     private final boolean isNamedLog;
@@ -41,7 +42,8 @@ public final class SimLinks implements MemberLinks
 
     SimLinks(final SimClients clients, final SimRandom random, final long connectionId)
     {
-        final List<SimMember> members = clients.cluster.members;
+        cluster = clients.cluster;
+        final List<SimMember> members = cluster.members;
         this.connectionId = connectionId;
         identity = members.get(0).clientSide.identity;
         isNamedLog = identity.groupId() != 0;
@@ -57,14 +59,17 @@ public final class SimLinks implements MemberLinks
     }
 
     /**
-     * Puts every second client inside a random member, and returns that member or {@link Members#NOBODY}. Such a client
-     * has a fast link to its member, and dies with it.
+     * Puts some clients inside a member, and returns that member or {@link Members#NOBODY}. Such a client has a fast
+     * link to its member, and dies with it. Runs are short, so it mostly starts where it can be acknowledged: in a
+     * running follower that decides early.
      */
     public int drawOwnMember(final SimRandom random)
     {
-        if (random.chance(0.5))
+        if (random.chance(cluster.options.hasEarlyDecisions() ? 0.8 : 0.2))
         {
-            ownMemberId = random.between(0, memberIds.length - 1);
+            final int[] followers = cluster.members.stream()
+                .filter(member -> member.isAlive() && !member.leads()).mapToInt(member -> member.memberId).toArray();
+            ownMemberId = random.pick(followers.length > 0 && random.chance(0.9) ? followers : memberIds);
             links.get(ownMemberId).isLocal = true;
         }
         return ownMemberId;

@@ -150,6 +150,12 @@ public record SimOptions(
         return seed % 16 == 1 ? 2 * timing.leaderTimeoutNs() : timing.leaderTimeoutNs() / 8;
     }
 
+    /** Whether the first membership lets followers decide with the leader's vote. */
+    public boolean hasEarlyDecisions()
+    {
+        return membership.quorum().phase2() == 2 && leaseNs() == 0;
+    }
+
     static boolean hasLeases(final long seed)
     {
         return seed % 8 == 1;
