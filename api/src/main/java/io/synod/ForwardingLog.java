@@ -11,6 +11,7 @@ import java.util.function.BiFunction;
 
 import io.synod.annotation.Internal;
 import io.synod.failure.Reason;
+import io.synod.support.ListenerScheduler;
 
 /**
  * The base class for wrappers of a log. It forwards to another log, so a wrapper overrides only the methods that it
@@ -51,6 +52,16 @@ public abstract class ForwardingLog implements OrderedLog
     public static OrderedLog unwrap(final OrderedLog log)
     {
         return log instanceof ForwardingLog wrapper ? unwrap(wrapper.delegate) : log;
+    }
+
+    /** Returns what runs the listeners of a simulated log, or of a wrapper of one; null for a real log. */
+    static ListenerScheduler schedulerOf(final OrderedLog log)
+    {
+        if (log instanceof ListenerScheduler scheduler)
+        {
+            return scheduler;
+        }
+        return log instanceof ForwardingLog wrapper ? schedulerOf(wrapper.delegate) : null;
     }
 
     /**

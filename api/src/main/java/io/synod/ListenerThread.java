@@ -24,6 +24,7 @@ import org.agrona.LangUtil;
 import io.synod.failure.Reason;
 import io.synod.support.Causes;
 import io.synod.support.ListenerLoop;
+import io.synod.support.ListenerScheduler;
 
 /** Implements {@link Listener}: polls a subscription to any log, and applies the error policy to its commands. */
 final class ListenerThread implements Listener, ListenerLoop.Task
@@ -38,8 +39,10 @@ final class ListenerThread implements Listener, ListenerLoop.Task
     private static final long DEAD_LETTER_MS = 1000;
 
     private final OrderedLog log;
+    /** Null except in a simulation, where the listener has no thread and must never wait. */
+    private final ListenerScheduler scheduler;
     private final CommandHandler handler;
-    private final ErrorReports reports = new ErrorReports(Level.ALL);
+    private final ErrorReports reports;
     private final Attempts attempts;
     private final String description;
     private final Subscription subscription;
@@ -50,7 +53,7 @@ final class ListenerThread implements Listener, ListenerLoop.Task
     /** Advances before {@link #handledThrough}. */
     private final ReadMark mark = new ReadMark();
     /** Completes once {@link #nextSequence()} is where the listener really reads, or the listener has stopped. */
-    private final CompletableFuture<Void> started = new CompletableFuture<>();
+    private final CompletableFuture<Void> started;
     private volatile boolean isClosing;
     private volatile boolean isServed;
     private volatile long nextSequence;
@@ -80,10 +83,15 @@ final class ListenerThread implements Listener, ListenerLoop.Task
     {
         this.log = log;
         this.handler = Objects.requireNonNull(handler, "handler");
+        scheduler = ForwardingLog.schedulerOf(log);
+        started = hasThread() ? new CompletableFuture<>() : scheduler.newFuture();
+        reports = new ErrorReports(hasThread() ? Level.ALL : Level.OFF);
         attempts = new Attempts(
             policy, new Attempts.Origin(log.logName(), OptionalInt.empty(), Optional.ofNullable(name)), reports);
         description = name == null ? "the listener" : "the listener '" + name + "'";
-        loop = new ListenerLoop(name == null ? "synod-listener" : "synod-listener-" + name, List.of(this));
+        loop = hasThread() ?
+            new ListenerLoop(name == null ? "synod-listener" : "synod-listener-" + name, List.of(this)) :
+            new ListenerLoop(scheduler, this);
         subscription =
             name == null ? log.subscribe(start, this::onCommand) : log.subscribe(name, start, this::onCommand);
         reports.watch(subscription);
@@ -98,6 +106,24 @@ final class ListenerThread implements Listener, ListenerLoop.Task
         {
             subscription.close();
             throw ex;
+        }
+    }
+
+    private boolean hasThread()
+    {
+        return scheduler == null;
+    }
+
+    private long nowNs()
+    {
+        return hasThread() ? System.nanoTime() : scheduler.nanoTime();
+    }
+
+    private void awaitDeadLetters(final CompletableFuture<?> future)
+    {
+        if (hasThread())
+        {
+            future.copy().completeOnTimeout(null, DEAD_LETTER_MS, TimeUnit.MILLISECONDS).join();
         }
     }
 
@@ -133,8 +159,7 @@ final class ListenerThread implements Listener, ListenerLoop.Task
                 final byte[] command = new byte[length];
                 buffer.getBytes(offset, command);
                 final boolean isUndecodable = ex instanceof DecodingException bad && bad.sequence() == sequence;
-                attempts.onFailure(
-                    new Attempts.Failed(sequence, timeNs, command, ex, isUndecodable), System.nanoTime());
+                attempts.onFailure(new Attempts.Failed(sequence, timeNs, command, ex, isUndecodable), nowNs());
             }
         }
         isInHandler = false;
@@ -152,11 +177,11 @@ final class ListenerThread implements Listener, ListenerLoop.Task
     {
         // While closing, leave the command unconsumed instead of skipping it: the shutdown may have caused the failure.
         Attempts.Step step = isClosing && !attempts.isStopped() && attempts.sending().isEmpty() ?
-            Attempts.Step.WAIT : attempts.next(System.nanoTime());
+            Attempts.Step.WAIT : attempts.next(nowNs());
         if (attempts.sending().isPresent())
         {
-            attempts.sending().get().copy().completeOnTimeout(null, DEAD_LETTER_MS, TimeUnit.MILLISECONDS).join();
-            step = attempts.next(System.nanoTime());
+            awaitDeadLetters(attempts.sending().get());
+            step = attempts.next(nowNs());
         }
         if (step == Attempts.Step.STOP)
         {
@@ -172,11 +197,11 @@ final class ListenerThread implements Listener, ListenerLoop.Task
 
     private void awaitRetry()
     {
-        while (!isClosing && !subscription.isClosed() && attempts.waitNs(System.nanoTime()) > 0)
+        while (hasThread() && !isClosing && !subscription.isClosed() && attempts.waitNs(nowNs()) > 0)
         {
             // Clear any interrupt that the handler has left set, because it would end every sleep immediately.
             Thread.interrupted();
-            LockSupport.parkNanos(this, Math.min(RECHECK_NS, attempts.waitNs(System.nanoTime())));
+            LockSupport.parkNanos(this, Math.min(RECHECK_NS, attempts.waitNs(nowNs())));
         }
     }
 
@@ -191,7 +216,7 @@ final class ListenerThread implements Listener, ListenerLoop.Task
     {
         try
         {
-            final int delivered = subscription.poll(limit, nextWait());
+            final int delivered = hasThread() ? subscription.poll(limit, nextWait()) : pollWithoutWaiting(limit);
             publish(delivered > 0);
             commitDeadLetters();
             return delivered;
@@ -202,6 +227,15 @@ final class ListenerThread implements Listener, ListenerLoop.Task
             awaitRetry();
             return 0;
         }
+    }
+
+    private int pollWithoutWaiting(final int limit)
+    {
+        if (subscription.isClosed())
+        {
+            throw new SynodException(Reason.CLOSED, "the subscription or its log was closed");
+        }
+        return subscription.poll(limit);
     }
 
     private Duration nextWait()
@@ -217,7 +251,7 @@ final class ListenerThread implements Listener, ListenerLoop.Task
     private void commitDeadLetters() throws InterruptedException
     {
         final long next = nextSequence;
-        if (attempts.awaitsCommit() && subscription.savePosition(Duration.ofMillis(DEAD_LETTER_MS)))
+        if (attempts.awaitsCommit() && subscription.savePosition(Duration.ofMillis(hasThread() ? DEAD_LETTER_MS : 0)))
         {
             attempts.onCommitted(next);
         }
@@ -295,7 +329,7 @@ final class ListenerThread implements Listener, ListenerLoop.Task
         try
         {
             subscription.close();
-            attempts.commitsReported().completeOnTimeout(null, DEAD_LETTER_MS, TimeUnit.MILLISECONDS).join();
+            awaitDeadLetters(attempts.commitsReported());
         }
         finally
         {
@@ -348,6 +382,7 @@ final class ListenerThread implements Listener, ListenerLoop.Task
                 {
                     return false;
                 }
+                refuseWithoutThread();
                 final long sliceNs = Math.min(leftNs, RECHECK_NS);
                 leftNs -= sliceNs - progress.awaitNanos(sliceNs);
             }
@@ -355,6 +390,15 @@ final class ListenerThread implements Listener, ListenerLoop.Task
         finally
         {
             lock.unlock();
+        }
+    }
+
+    private void refuseWithoutThread()
+    {
+        if (!hasThread())
+        {
+            throw new SynodException(Reason.MISUSE, "a program in a simulation must not wait for a listener: " +
+                "use lag(), or complete a future in the handler");
         }
     }
 
@@ -378,6 +422,7 @@ final class ListenerThread implements Listener, ListenerLoop.Task
     public boolean awaitCaughtUp(final Duration timeout) throws InterruptedException
     {
         Objects.requireNonNull(timeout, "timeout must not be null");
+        refuseWithoutThread();
         final long startNs = System.nanoTime();
         final CompletableFuture<Long> end = withEnd(started, next -> next);
         try
@@ -467,7 +512,7 @@ final class ListenerThread implements Listener, ListenerLoop.Task
     public void close()
     {
         isClosing = true;
-        if (!loop.isOwnThread())
+        if (hasThread() && !loop.isOwnThread())
         {
             // Ends a blocking poll.
             subscription.close();

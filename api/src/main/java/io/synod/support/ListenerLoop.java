@@ -12,11 +12,14 @@ import io.synod.failure.Reason;
 
 /**
  * The daemon threads of a log listener, a topic listener or a JDBC sink. Each thread polls one {@link Task} until the
- * task is closed or fails. The loop has stopped when its last thread has released its task. Thread-safe.
+ * task is closed or fails. The loop has stopped when its last thread has released its task. In a simulation,
+ * a {@link ListenerScheduler} takes the place of the thread. Thread-safe.
  */
 public final class ListenerLoop
 {
     private static final int MAX_LIMIT = 1024;
+    private static final int SCHEDULED_LIMIT = 64;
+    private static final int FAILED = -1;
     private static final long SLOW_POLL_NS = 10_000_000L;
 
     /** The work of one thread: polls a log or topic. Only that thread calls these methods. */
@@ -47,6 +50,7 @@ public final class ListenerLoop
     }
 
     private final List<Thread> threads = new ArrayList<>();
+    private final Runnable starter;
     private final AtomicInteger running;
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
@@ -54,30 +58,56 @@ public final class ListenerLoop
      * The future that the application sees. It is separate from {@link #stopped}, so that the application's callbacks
      * and cancellations cannot affect Synod.
      */
-    private final CompletableFuture<Void> completion = new CompletableFuture<>();
+    private final CompletableFuture<Void> completion;
 
     /** Creates the threads without starting them. If there are several, their names end with a number. */
     public ListenerLoop(final String threadName, final List<? extends Task> tasks)
     {
         running = new AtomicInteger(tasks.size());
+        completion = new CompletableFuture<>();
+        starter = () -> threads.forEach(Thread::start);
         for (final Task task : tasks)
         {
             final String name = tasks.size() > 1 ? threadName + "-" + threads.size() : threadName;
-            threads.add(new Daemon(name).newThread(() -> run(task)));
+            threads.add(new Daemon(name).newThread(() -> run(task, () -> pollUntilClosed(task))));
         }
+    }
+
+    /** Creates a loop without a thread. Its task must never wait. */
+    public ListenerLoop(final ListenerScheduler scheduler, final Task task)
+    {
+        running = new AtomicInteger(1);
+        completion = scheduler.newFuture();
+        starter = () -> pollLater(scheduler, task);
     }
 
     public void start()
     {
-        threads.forEach(Thread::start);
+        starter.run();
     }
 
+    private void pollLater(final ListenerScheduler scheduler, final Task task)
+    {
+        scheduler.pollLater(() ->
+        {
+            if (task.isClosing() || poll(task, SCHEDULED_LIMIT) == FAILED || task.isClosing())
+            {
+                run(task, () -> {});
+            }
+            else
+            {
+                pollLater(scheduler, task);
+            }
+        });
+    }
+
+    /** Polls, and then ends the task. */
     @SuppressWarnings("try") // The resource only releases the task.
-    private void run(final Task task)
+    private void run(final Task task, final Runnable polling)
     {
         try (AutoCloseable unused = task::release)
         {
-            pollUntilClosed(task);
+            polling.run();
         }
         catch (final Throwable ex)
         {
@@ -97,30 +127,41 @@ public final class ListenerLoop
         int limit = 1;
         while (!task.isClosing())
         {
-            try
+            final long startNs = System.nanoTime();
+            final int delivered = poll(task, limit);
+            if (delivered == FAILED)
             {
-                final long startNs = System.nanoTime();
-                final int delivered = task.poll(limit);
-                // Give a slow handler fewer records: positions are saved and partitions move only between polls.
-                if (System.nanoTime() - startNs > SLOW_POLL_NS)
-                {
-                    limit = 1;
-                }
-                else if (delivered == limit)
-                {
-                    limit = Math.min(2 * limit, MAX_LIMIT);
-                }
+                return;
             }
-            catch (final Throwable ex)
+            // Give a slow handler fewer records: positions are saved and partitions move only between polls.
+            if (System.nanoTime() - startNs > SLOW_POLL_NS)
             {
-                // Ignore an interrupt that a handler has left set. But if the handler itself threw
-                // InterruptedException, as it can in a language without checked exceptions, that is a failure.
-                if (!(ex instanceof InterruptedException) || task.hasHandlerFailed())
-                {
-                    onError(task, ex);
-                    return;
-                }
+                limit = 1;
             }
+            else if (delivered == limit)
+            {
+                limit = Math.min(2 * limit, MAX_LIMIT);
+            }
+        }
+    }
+
+    /** Returns the number of records, or {@link #FAILED}. */
+    private int poll(final Task task, final int limit)
+    {
+        try
+        {
+            return task.poll(limit);
+        }
+        catch (final Throwable ex)
+        {
+            // Ignore an interrupt that a handler has left set. But if the handler itself threw InterruptedException,
+            // as it can in a language without checked exceptions, that is a failure.
+            if (ex instanceof InterruptedException && !task.hasHandlerFailed())
+            {
+                return 0;
+            }
+            onError(task, ex);
+            return FAILED;
         }
     }
 
