@@ -9,8 +9,9 @@ module io.synod.client
     exports io.synod.client to io.synod.node, io.synod.simulator, io.synod.tools;
     exports io.synod.client.aeron to io.synod.node;
     exports io.synod.client.catalog to io.synod.node, io.synod.simulator, io.synod.tools;
-    exports io.synod.client.futures to io.synod.node;
-    exports io.synod.client.logs to io.synod.node, io.synod.tools;
-    exports io.synod.client.loop to io.synod.node, io.synod.tools;
+    exports io.synod.client.futures to io.synod.node, io.synod.simulator;
+    exports io.synod.client.logs to io.synod.node, io.synod.simulator, io.synod.tools;
+    exports io.synod.client.loop to io.synod.node, io.synod.simulator, io.synod.tools;
+    exports io.synod.client.sharing to io.synod.simulator;
     exports io.synod.handle to io.synod.node, io.synod.simulator, io.synod.tools;
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.node;
 
+import io.synod.annotation.Internal;
 import io.synod.client.Members;
 import io.synod.client.aeron.SilenceProbe;
 import io.synod.client.futures.Callbacks;
@@ -22,9 +23,9 @@ public final class SynodClient extends MainLog
 {
     private final ClientConfig config;
 
-    private SynodClient(final ClientConfig config)
+    private SynodClient(final ClientConfig config, final LogConnector connector)
     {
-        super(newConnector(config), config.members().members());
+        super(connector, config.members().members());
         this.config = config;
     }
 
@@ -51,7 +52,19 @@ public final class SynodClient extends MainLog
     {
         LibraryVersions.check();
         JvmFlags.check();
-        return new SynodClient(config);
+        return new SynodClient(config, newConnector(config));
+    }
+
+    /**
+     * Returns a client whose loop the caller runs. Only Synod's simulator uses this.
+     *
+     * @hidden
+     */
+    @SuppressWarnings({"InvalidBlockTag", "exports"})
+    @Internal
+    public static SynodClient over(final ClientConfig config, final LogConnector connector)
+    {
+        return new SynodClient(config, connector);
     }
 
     @Override

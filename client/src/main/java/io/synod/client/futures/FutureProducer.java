@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client.futures;
 
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -23,7 +22,6 @@ import io.synod.protocol.ProducerDescriptor;
 public final class FutureProducer implements LogProducer
 {
     private static final Pattern NAME = Pattern.compile("[!-~]{1," + MAX_NAME_LENGTH + "}");
-    private static final SecureRandom RANDOM = new SecureRandom();
 
     private final ProducerCore core;
     private final LogFutures futures;
@@ -44,7 +42,7 @@ public final class FutureProducer implements LogProducer
             throw new IllegalArgumentException("a producer's name must have 1 to " + MAX_NAME_LENGTH +
                 " printable ASCII characters without spaces, but is '" + name + "'");
         }
-        core = new ProducerCore(name, Objects.requireNonNull(options, "options must not be null"), RANDOM.nextLong());
+        core = new ProducerCore(name, Objects.requireNonNull(options, "options must not be null"), parent.nextRandom());
         futures = parent.newChild(task -> opener.open(task).asProducer(core), lingerNs);
     }
 

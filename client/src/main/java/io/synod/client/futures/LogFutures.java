@@ -53,6 +53,11 @@ public final class LogFutures implements AutoCloseable
         tracker = new LedgerTracker(ledger, context);
     }
 
+    long nextRandom()
+    {
+        return context.loop.nextRandom();
+    }
+
     public CommandTracker tracker()
     {
         return tracker;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client.logs;
 
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,7 +54,7 @@ public final class ClusterLogs implements NamedLogs
         this.nodes = nodes;
         this.views = views;
         connection = new CatalogConnection(connector, nodes);
-        catalog = new CatalogClient(connection, () -> Tokens.RANDOM.nextLong());
+        catalog = new CatalogClient(connection, connector.loop::nextRandom);
     }
 
     public CatalogLink link()
@@ -305,11 +304,5 @@ public final class ClusterLogs implements NamedLogs
             }
             return route.id() < id;
         }
-    }
-
-    /** Contains the random generator, so that its slow seeding is deferred until the first log is created. */
-    private static final class Tokens
-    {
-        static final SecureRandom RANDOM = new SecureRandom();
     }
 }

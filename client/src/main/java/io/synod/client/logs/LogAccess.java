@@ -36,13 +36,14 @@ import io.synod.transport.keys.Party.Right;
 public sealed class LogAccess permits NamedLogAccess
 {
     final LogConnector connector;
-    private final SharedSources sources = newSources(null);
+    private final SharedSources sources;
     private final OwnSessions sessions = new OwnSessions();
     private final AtomicReference<LogFutures> spareLookups = new AtomicReference<>();
 
     LogAccess(final LogConnector connector)
     {
         this.connector = connector;
+        sources = newSources(null);
     }
 
     public LogConnector connector()
@@ -211,7 +212,8 @@ public sealed class LogAccess permits NamedLogAccess
     private SharedSources newSources(final SubjectFilter filter)
     {
         return new SharedSources((from, formation, handler) ->
-            new RemoteSubscription(endpoint(), from, formation, filter, handler));
+            new RemoteSubscription(endpoint(), from, formation, filter, handler), connector.rings,
+            connector.loop::nanoTime);
     }
 
     /** Runs a request on the client's loop, and does not wait. Cancelling the future ends the request. */

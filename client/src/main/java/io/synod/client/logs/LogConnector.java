@@ -22,6 +22,7 @@ import io.synod.client.futures.LogFutures;
 import io.synod.client.loop.AdminCall;
 import io.synod.client.loop.ClientLoop;
 import io.synod.client.loop.LogRoute;
+import io.synod.client.sharing.RingBudget;
 import io.synod.failure.Reason;
 import io.synod.handle.Closing;
 import io.synod.handle.Handle;
@@ -57,9 +58,10 @@ public final class LogConnector
 
     final Owner owner;
     final ClientLoop loop;
+    final RingBudget rings;
     /** Serves the future-based API of the main log. */
     final LogFutures futures;
-    private final LogAccess main = new LogAccess(this);
+    private final LogAccess main;
     private final AtomicBoolean isSearching = new AtomicBoolean();
     private final List<Dependent> dependents = new CopyOnWriteArrayList<>();
     private final OpenHandles handles = new OpenHandles();
@@ -70,8 +72,16 @@ public final class LogConnector
 
     public LogConnector(final Owner owner, final ClientLoop loop, final Callbacks callbacks)
     {
+        this(owner, loop, callbacks, RingBudget.OF_PROCESS);
+    }
+
+    /** For a client that is not the JVM's, such as a simulated one. Its subscriptions have their own memory limit. */
+    public LogConnector(final Owner owner, final ClientLoop loop, final Callbacks callbacks, final RingBudget rings)
+    {
         this.owner = owner;
         this.loop = loop;
+        this.rings = rings;
+        main = new LogAccess(this);
         futures = new LogFutures(loop, callbacks, main::connect, this::refuseIfEnded);
         // Search by requesting statuses. Each one lists the nodes, and the loop then connects to the new nodes.
         loop.searchNodesWith(() -> askNodes(isSearching, statuses -> {}));

@@ -398,6 +398,11 @@ public final class ClientLoop
         return environment.clock().nanoTime();
     }
 
+    public long nextRandom()
+    {
+        return environment.random().getAsLong();
+    }
+
     /** Runs a task that may block, such as a call of a logger. */
     public void runInBackground(final Runnable task)
     {

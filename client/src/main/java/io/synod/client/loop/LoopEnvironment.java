@@ -18,7 +18,7 @@ import io.synod.support.Daemon;
  *
  * @param clock      the monotonic clock.
  * @param wallClock  the clock that continues while the machine sleeps.
- * @param random     draws connection ids and seeds. Only the loop calls it.
+ * @param random     draws connection ids, seeds and tokens, on any thread.
  * @param background runs what may block, such as log lines and probes.
  * @param fault      the fault that has stopped the client's node; null while it runs, and for a remote client.
  */

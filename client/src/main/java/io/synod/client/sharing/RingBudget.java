@@ -2,15 +2,16 @@
 package io.synod.client.sharing;
 
 /** Divides memory among the {@link CommandRing}s of a process. The more rings exist, the smaller a new one is. */
-final class RingBudget
+public final class RingBudget
 {
     static final int MIN_CAPACITY = 64 << 10;
     static final int MAX_CAPACITY = 4 << 20;
-    static final RingBudget OF_PROCESS = new RingBudget(Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 16));
+    public static final RingBudget OF_PROCESS =
+        new RingBudget(Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 16));
 
     private long left;
 
-    RingBudget(final long bytes)
+    public RingBudget(final long bytes)
     {
         left = bytes;
     }

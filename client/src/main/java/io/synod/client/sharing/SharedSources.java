@@ -6,7 +6,6 @@ import java.util.function.Consumer;
 
 import org.agrona.collections.ArrayUtil;
 import org.agrona.concurrent.NanoClock;
-import org.agrona.concurrent.SystemNanoClock;
 
 import io.synod.CommandHandler;
 import io.synod.handle.Handle;
@@ -26,12 +25,7 @@ public final class SharedSources
     /** The oldest first. Readers of a shared source move only to an older one, so they never swap places. */
     private volatile SharedSource[] sources = {};
 
-    public SharedSources(final CommandSource.Opener opener)
-    {
-        this(opener, RingBudget.OF_PROCESS, SystemNanoClock.INSTANCE);
-    }
-
-    SharedSources(final CommandSource.Opener opener, final RingBudget budget, final NanoClock clock)
+    public SharedSources(final CommandSource.Opener opener, final RingBudget budget, final NanoClock clock)
     {
         this.opener = opener;
         this.budget = budget;
