@@ -66,7 +66,7 @@ public final class OwnerRecord
         return record;
     }
 
-    static boolean hasKey(final DirectBuffer buffer, final int offset, final byte[] key)
+    public static boolean hasKey(final DirectBuffer buffer, final int offset, final byte[] key)
     {
         int i = 0;
         while (i < KEY_LENGTH && buffer.getByte(offset + KEY_OFFSET + i) == key[i])
@@ -76,7 +76,7 @@ public final class OwnerRecord
         return i == KEY_LENGTH;
     }
 
-    static byte[] keyOf(final byte[] name)
+    public static byte[] keyOf(final byte[] name)
     {
         try
         {

@@ -7,7 +7,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.LongToIntFunction;
 
 import io.synod.Consistency;
@@ -67,7 +70,7 @@ final class Clients
         }
     }
 
-    private record Answered(ByteBuffer query, long sequence, ByteBuffer answer)
+    private record Answered(ByteBuffer query, ByteBuffer answer)
     {
     }
 
@@ -79,8 +82,10 @@ final class Clients
     /** The session of each command in {@link #order}. */
     private final List<Session> sessionOf = new ArrayList<>();
     private final List<ByteBuffer> answers = new ArrayList<>();
-    private final Set<Name> inOrder = new HashSet<>();
-    private final Set<Answered> answered = new HashSet<>();
+    /** The sequence of each command in {@link #order}. */
+    private final Map<Name, Integer> inOrder = new HashMap<>();
+    /** The sequences of the states in which a query has had an answer. */
+    private final Map<Answered, NavigableSet<Long>> answered = new HashMap<>();
     /** The markers that replace commands in the log when the state machine's limit refuses them. */
     private final Set<ByteBuffer> refusals = new HashSet<>();
     private long known;
@@ -107,7 +112,7 @@ final class Clients
         check(session != null, "a command is in the log that no client has sent", null);
         session.commands++;
         final Name name = new Name(session.client, session.numbers.applyAsInt(session.commands));
-        check(inOrder.add(name), "a command is applied twice", name);
+        check(inOrder.put(name, order.size() + 1) == null, "a command is applied twice", name);
         final ByteBuffer bytes = ByteBuffer.wrap(command.bytes().byteArray());
         check(requests.get(name).bytes.equals(bytes) || refusals.contains(bytes),
             "a command in the log differs from what its client sent", name);
@@ -130,7 +135,7 @@ final class Clients
     /** Records a query's answer, which is null if the state machine has thrown an exception or deferred the query. */
     void onQueryAnswered(final ByteBuffer query, final long sequence, final ByteBuffer answer)
     {
-        answered.add(new Answered(query, sequence, answer));
+        answered.computeIfAbsent(new Answered(query, answer), key -> new TreeSet<>()).add(sequence);
     }
 
     /** Handles a restore from a backup: forgets the commands after {@code throughSequence}, even acknowledged ones. */
@@ -183,6 +188,27 @@ final class Clients
         known = Math.max(known, sequence);
     }
 
+    /**
+     * Finds the sequence that a future does not report. For a query, it is that of the oldest state that has given this
+     * answer and is recent enough, or else a sequence that {@link #onAnswer} rejects.
+     */
+    long sequenceOf(final Name name, final byte[] answer)
+    {
+        final Request request = requests.get(name);
+        if (!request.isQuery())
+        {
+            return inOrder.getOrDefault(name, order.size() + 1);
+        }
+        final NavigableSet<Long> states = statesOf(request, answer);
+        final long least = request.leastSequence();
+        return states.isEmpty() ? least : Objects.requireNonNullElse(states.ceiling(least), states.last());
+    }
+
+    private NavigableSet<Long> statesOf(final Request query, final byte[] answer)
+    {
+        return answered.getOrDefault(new Answered(query.bytes, ByteBuffer.wrap(answer)), new TreeSet<>());
+    }
+
     void onAnswer(final Name name, final long sequence, final byte[] answer)
     {
         final Request query = requests.get(name);
@@ -195,7 +221,7 @@ final class Clients
         if (query.isQuery())
         {
             check(sequence >= query.leastSequence(), "a query was served from a stale state", name);
-            check(answered.contains(new Answered(query.bytes, sequence, ByteBuffer.wrap(answer))),
+            check(statesOf(query, answer).contains(sequence),
                 "a client received a result that differs from the state machine's", name);
             // An answer from before a restore may still have been in flight.
             known = Math.max(known, Math.min(sequence, order.size()));

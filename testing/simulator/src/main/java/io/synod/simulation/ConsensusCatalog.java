@@ -2,6 +2,7 @@
 package io.synod.simulation;
 
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import io.synod.catalog.Catalog;
 import io.synod.client.catalog.CatalogClient;
 import io.synod.client.catalog.CatalogEntry;
 import io.synod.client.catalog.CatalogLink;
+import io.synod.simulator.catalog.LogsClient;
 import io.synod.simulator.catalog.WholeNodes;
 import io.synod.simulator.plan.NodeSettings;
 
@@ -34,6 +36,8 @@ final class ConsensusCatalog extends SimulatedCatalog
     /** All logs by id, including dropped ones. */
     private final Map<Integer, ConsensusLog> logs = new TreeMap<>();
     private final ConsensusLog catalogLog;
+    /** The clients of the processes that have used a log. */
+    private final Map<VirtualProcess, LogsClient> clients = new HashMap<>();
 
     ConsensusCatalog(final VirtualWorld world, final Map<String, MachineKind> kinds, final int replicas)
     {
@@ -52,6 +56,21 @@ final class ConsensusCatalog extends SimulatedCatalog
     private ConsensusLog logOf(final LogInfo info)
     {
         return logs.computeIfAbsent(info.id(), id -> new ConsensusLog(this, info, kindOf(info.name(), info.options())));
+    }
+
+    /** The replicas on a node share its client. */
+    LogsClient clientOf(final VirtualProcess process)
+    {
+        return clients.computeIfAbsent(process, key ->
+        {
+            if (process.nodeId != WholeNodes.OUTSIDE)
+            {
+                return nodes.machines.get(process.nodeId).client;
+            }
+            final LogsClient client = nodes.connect(process::after);
+            process.onKill(client::crash);
+            return client;
+        });
     }
 
     @Override

@@ -12,12 +12,14 @@ import io.synod.LogInfo;
 import io.synod.MachineKind;
 import io.synod.ReplicatedStateMachine;
 import io.synod.Subscription;
+import io.synod.catalog.Catalog;
 import io.synod.machine.MachineVersions;
 import io.synod.simulator.application.SimAppends;
-import io.synod.simulator.catalog.LogClient;
-import io.synod.simulator.catalog.LogSubscription;
+import io.synod.simulator.catalog.LogsClient;
 import io.synod.simulator.catalog.NodeFaults;
 import io.synod.simulator.cluster.MachineSource;
+import io.synod.simulator.cluster.WholeClient;
+import io.synod.support.Causes;
 import io.synod.support.SubjectFilter;
 
 /**
@@ -82,38 +84,57 @@ final class ConsensusLog extends SimulatedLog implements MachineSource
     @Override
     Inlet connect(final VirtualProcess process)
     {
-        final LogClient client = new LogClient(catalog.nodes, info.id(), process.nodeId, process::after);
-        process.onKill(client::crash);
-        return new Inlet((delayNs, request) -> send(client, delayNs, request), client::hasOpened);
+        return new Inlet(
+            (delayNs, request) -> sendAfter(process, delayNs, request),
+            sessionId -> catalog.clientOf(process).log(info.id()).isOwn(sessionId));
     }
 
-    private void send(final LogClient client, final long delayNs, final VirtualRequest request)
+    private void sendAfter(final VirtualProcess process, final long delayNs, final VirtualRequest request)
     {
         final int length = request.append == null ? request.bytes.length : SimAppends.lengthOf(request.append);
-        final LogClient.Receiver receiver = (sequence, reply, failure) ->
-        {
-            request.sequence = sequence;
-            request.respond(reply, failure);
-        };
         if (length > world.settings.longest())
         {
             world.fail(new LongCommand(length));
+            return;
         }
-        else if (request.append == null)
+        process.after(delayNs, () ->
         {
-            client.sendAfter(delayNs, request.bytes, request.consistency, receiver);
-        }
-        else
+            final CompletableFuture<byte[]> unused = send(catalog.clientOf(process), request)
+                .whenComplete((reply, failure) -> process.after(0, () ->
+                {
+                    WholeClient.checkExpected(failure);
+                    request.respond(reply, failure == null ? null : (RuntimeException)Causes.unwrap(failure));
+                }));
+        });
+    }
+
+    private CompletableFuture<byte[]> send(final LogsClient client, final VirtualRequest request)
+    {
+        final byte[] bytes = request.bytes;
+        if (info.id() == Catalog.ID)
         {
-            client.publishAfter(delayNs, request.append, receiver);
+            return request.consistency == null ?
+                client.catalog().submit(bytes) : client.catalog().query(bytes, request.consistency);
         }
+        if (request.wantsResult)
+        {
+            return client.call(info.id(), log ->
+                request.consistency == null ? log.submitAsync(bytes) : log.queryAsync(bytes, request.consistency));
+        }
+        return client.call(
+            info.id(), log -> request.append == null ? log.appendAsync(bytes) : log.publishAsync(request.append))
+            .thenApply(sequence ->
+            {
+                request.sequence = sequence;
+                return new byte[0];
+            });
     }
 
     @Override
     Subscription subscribe(
         final VirtualProcess process, final long fromSequence, final SubjectFilter filter, final CommandHandler handler)
     {
-        return new LogSubscription(catalog.nodes, info.id(), process.nodeId, fromSequence, filter, handler);
+        return catalog.clientOf(process).subscribe(info.id(), fromSequence, filter, handler);
     }
 
     @Override

@@ -334,7 +334,13 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
     }
 
     @Override
-    public void onNoAnswer(final int client, final int number, final RuntimeException reason)
+    public void onResult(final int client, final int number, final byte[] answer)
+    {
+        onAnswer(client, number, clients.sequenceOf(new Name(client, number), answer), answer);
+    }
+
+    @Override
+    public void onNoAnswer(final int client, final int number)
     {
         tell(() -> workload.who(client) + " will receive no result for " + number);
     }

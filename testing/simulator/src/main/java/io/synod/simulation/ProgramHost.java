@@ -21,8 +21,8 @@ public interface ProgramHost
 
     /**
      * Returns this process's {@link OrderedLog}. It supports {@code submit}, {@code append}, {@code publish},
-     * {@code query} and {@code close}. The other methods would need a thread, and throw {@link
-     * UnsupportedOperationException}.
+     * {@code query}, {@code subscribe}, {@code listen} and {@code close}. It has no appenders, queriers or producers,
+     * and no start that needs a lookup; those throw {@link UnsupportedOperationException}.
      */
     ProgramLog log();
 

@@ -11,14 +11,9 @@ import java.util.function.Supplier;
 
 import io.synod.Append;
 import io.synod.Appender;
-import io.synod.Codec;
 import io.synod.CommandHandler;
 import io.synod.Consistency;
-import io.synod.ErrorPolicy;
-import io.synod.Listener;
 import io.synod.LogProducer;
-import io.synod.LogTruncatedException;
-import io.synod.Message;
 import io.synod.OrderedLog;
 import io.synod.ProducerOptions;
 import io.synod.Querier;
@@ -29,13 +24,15 @@ import io.synod.SynodException;
 import io.synod.UnknownOutcomeException;
 import io.synod.failure.Reason;
 import io.synod.simulator.application.SimAppends;
+import io.synod.simulator.environment.SimExecutor;
+import io.synod.simulator.environment.SimListeners;
 import io.synod.support.SubjectFilter;
 
 /**
  * A simulated process's connection to one log. Commands and responses keep their order, except that a command whose
  * outcome was reported as unknown may reach the log late.
  */
-final class VirtualConnection implements OrderedLog
+final class VirtualConnection implements OrderedLog, SimListeners
 {
     private static final int MAX_COMMAND_LENGTH = 1 << 20;
     private static final int FAULT_ODDS = 200;
@@ -80,16 +77,20 @@ final class VirtualConnection implements OrderedLog
         responseNs = Math.max(responseNs, world.nowNs() + durationNs);
     }
 
-    private <T> CompletableFuture<T> send(
-        final byte[] bytes, final Consistency consistency, final BiFunction<Long, byte[], T> result)
+    private CompletableFuture<byte[]> ask(final byte[] bytes, final Consistency consistency)
     {
-        return sender.send(bytes, null, consistency, result);
+        return sender.send(bytes, consistency, request -> request.wantsResult = true, (sequence, reply) -> reply);
+    }
+
+    private CompletableFuture<Long> store(final byte[] bytes, final Append append)
+    {
+        return sender.send(bytes, null, request -> request.append = append, (sequence, reply) -> sequence);
     }
 
     private <T> CompletableFuture<T> send(
         final byte[] bytes,
-        final Append append,
         final Consistency consistency,
+        final Consumer<VirtualRequest> setUp,
         final BiFunction<Long, byte[], T> result)
     {
         final CompletableFuture<T> future = process.executor.newFuture();
@@ -106,7 +107,7 @@ final class VirtualConnection implements OrderedLog
                 () -> future.complete(result.apply(request[0].sequence, reply)) :
                 () -> future.completeExceptionally(failure));
         });
-        request[0].append = append;
+        setUp.accept(request[0]);
         if (consistency == null && world.isFaulty() && world.random.nextInt(FAULT_ODDS) == 0)
         {
             lose(request[0]);
@@ -146,20 +147,20 @@ final class VirtualConnection implements OrderedLog
     @Override
     public CompletableFuture<Long> append(final byte[] command)
     {
-        return send(command, null, (sequence, reply) -> sequence);
+        return store(command, null);
     }
 
     @Override
     public CompletableFuture<byte[]> submit(final byte[] command)
     {
-        return send(command, null, (sequence, reply) -> reply);
+        return ask(command, null);
     }
 
     @Override
     public CompletableFuture<byte[]> query(final byte[] query, final Consistency consistency)
     {
         Objects.requireNonNull(consistency, "consistency");
-        return handlerQuery.resume(query, () -> send(query, consistency, (sequence, reply) -> reply));
+        return handlerQuery.resume(query, () -> ask(query, consistency));
     }
 
     @Override
@@ -171,7 +172,7 @@ final class VirtualConnection implements OrderedLog
     @Override
     public CompletableFuture<Long> publish(final Append append)
     {
-        return sender.send(new byte[SimAppends.lengthOf(append)], append, null, (sequence, reply) -> sequence);
+        return store(new byte[SimAppends.lengthOf(append)], append);
     }
 
     @Override
@@ -188,12 +189,6 @@ final class VirtualConnection implements OrderedLog
             throw new SynodException(Reason.MISUSE, "this view has a filter already: pass all patterns in one call");
         }
         return new VirtualConnection(this, SubjectFilter.of(patterns));
-    }
-
-    @Override
-    public OrderedLog allowGaps(final Consumer<LogTruncatedException> onGap)
-    {
-        return new SimulatedView(process, OrderedLog.super.allowGaps(onGap));
     }
 
     @Override
@@ -235,16 +230,9 @@ final class VirtualConnection implements OrderedLog
     }
 
     @Override
-    public <T> Listener listen(
-        final Start start, final Codec<T> codec, final ErrorPolicy policy, final Consumer<Message<T>> onMessage)
+    public SimExecutor executor()
     {
-        return new SimulatedListener(process, this, start, policy, codec.handler(onMessage));
-    }
-
-    @Override
-    public Listener listen(final Start start, final CommandHandler handler)
-    {
-        return new SimulatedListener(process, this, start, ErrorPolicy.stop(), handler);
+        return process.executor;
     }
 
     @Override

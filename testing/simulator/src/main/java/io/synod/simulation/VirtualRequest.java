@@ -12,6 +12,8 @@ final class VirtualRequest
     final byte[] bytes;
     /** Null for a command. */
     final Consistency consistency;
+    /** Whether the sender waits for the result of the state machine, rather than for {@link #sequence}. */
+    boolean wantsResult;
     long sequence;
     /** Null unless the request has subjects or conditions. Its bytes are then not used. */
     Append append;

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.synod.Consistency;
+import io.synod.Listener;
+import io.synod.Start;
 import io.synod.SynodException;
 import io.synod.UnknownOutcomeException;
 import io.synod.simulator.ProgramLog;
@@ -263,5 +265,29 @@ class ProgramTest
                 .handle((answer, thrown) -> thrown.getMessage())
                 .thenAccept(message -> assertHas(message, "the log was closed"));
         }).run(Seeds.first(3));
+    }
+
+    @Test
+    void aListenerGetsWhatItsProgramAppends()
+    {
+        simulationOf(() -> host ->
+        {
+            final CompletableFuture<Long> heard = new CompletableFuture<>();
+            final Listener listener = host.log().allowGaps(gap -> {}).listen(Start.oldest(),
+                (sequence, timeNs, sessionId, buffer, offset, length) ->
+                {
+                    if (host.log().isOwn(sessionId))
+                    {
+                        heard.complete(sequence);
+                    }
+                });
+            return countUntil(host, heard).thenRun(listener::close).thenCompose(closed -> listener.completion());
+        }).run(Seeds.first(5));
+    }
+
+    private static CompletableFuture<Void> countUntil(final ProgramHost host, final CompletableFuture<?> end)
+    {
+        return end.isDone() ?
+            CompletableFuture.completedFuture(null) : count(host, 0, 1).thenCompose(number -> countUntil(host, end));
     }
 }

@@ -80,7 +80,7 @@ public final class SimulateCommand extends ToolCommand
         names = "--scenario",
         paramLabel = "NAME",
         description = "Runs only this scenario: faults, measured, wide-area, many-logs, catalog, zones, restarts, " +
-            "producers, machines, wide-windows, hosts, subjects, transactions, snapshot-reads or nodes. " +
+            "producers, machines, wide-windows, hosts, subjects, clients, transactions, snapshot-reads or nodes. " +
             "Default: faults for a single seed, else all except the last three.")
     private String scenarioName;
 
@@ -124,7 +124,7 @@ public final class SimulateCommand extends ToolCommand
             .findAny()
             .orElseThrow(() -> mistake("--scenario=" + scenarioName +
                 " must be faults, measured, wide-area, many-logs, catalog, zones, restarts, producers, machines, " +
-                "wide-windows, hosts, subjects, transactions, snapshot-reads or nodes"));
+                "wide-windows, hosts, subjects, clients, transactions, snapshot-reads or nodes"));
         if (!isSingle)
         {
             return runMany(List.of(scenario));

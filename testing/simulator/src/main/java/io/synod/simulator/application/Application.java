@@ -4,7 +4,6 @@ package io.synod.simulator.application;
 import java.util.concurrent.CompletableFuture;
 
 import io.synod.Consistency;
-import io.synod.simulator.cluster.ClientListener;
 import io.synod.simulator.cluster.MachineSource;
 import io.synod.simulator.plan.Fault;
 

@@ -6,11 +6,12 @@ import java.util.Objects;
 import io.synod.Append;
 import io.synod.OrderedLog;
 import io.synod.client.TaggedCommands;
-import io.synod.simulator.cluster.SimSession;
 
 /** The limits of an {@link Append} in a user's simulation. */
 public final class SimAppends
 {
+    private static final int MAX_GROUP = 7;
+
     private SimAppends()
     {
     }
@@ -19,10 +20,10 @@ public final class SimAppends
     public static int lengthOf(final Append append)
     {
         final int count = Objects.requireNonNull(append, "append must not be null").parts().size();
-        if (count >= SimSession.WINDOW_REQUESTS)
+        if (count > MAX_GROUP)
         {
             throw new IllegalArgumentException("a group of " + count + " commands exceeds " +
-                (SimSession.WINDOW_REQUESTS - 1) + ", the limit of simulations");
+                MAX_GROUP + ", the limit of simulations");
         }
         return Math.toIntExact(TaggedCommands.lengthOf(append) + (long)count * OrderedLog.ATOMIC_COMMAND_OVERHEAD);
     }

@@ -5,10 +5,12 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 import io.synod.simulator.ProgramLog;
 import io.synod.simulator.cluster.SimLink;
+import io.synod.simulator.cluster.WholeClient;
 import io.synod.simulator.environment.EventQueue;
 import io.synod.simulator.environment.SimExecutor;
 
@@ -18,11 +20,13 @@ import io.synod.simulator.environment.SimExecutor;
  */
 public final class SimProcess implements SimExecutor.Owner
 {
-    private final SimProgram program;
+    final SimProgram program;
+    final RequestRecorder requests;
+    final WholeClient client;
     private final EventQueue events;
     private final Random random;
     private final SimExecutor executor = new SimExecutor(this);
-    private final SimLog log;
+    private final ProcessLog log;
     /** The actions that became due while the process was paused. */
     private final ArrayDeque<Runnable> late = new ArrayDeque<>();
     /** Completes when the program has finished. */
@@ -30,16 +34,20 @@ public final class SimProcess implements SimExecutor.Owner
     private boolean isAlive = true;
     private long pausedUntilNs;
     private int scheduled;
+    /** The number of the program's calls of its log that have no outcome yet. */
+    private int calls;
 
     SimProcess(final SimProgram program)
     {
         this.program = program;
         events = program.clients.events;
         random = new Random(program.random.nextLong());
-        log = new SimLog(program, this);
+        requests = new RequestRecorder(program.client, program.clients.cluster, program.application, this::schedule);
+        client = WholeClient.outside(program.clients.cluster.nodes, program.random, program.clock, this::schedule);
+        client.observe(requests);
+        log = new ProcessLog(this, client.log());
         program.trace("starts");
         after(0, this::launch);
-        pollLater();
     }
 
     // Available to the program.
@@ -128,17 +136,37 @@ public final class SimProcess implements SimExecutor.Owner
     public void after(final long delayNs, final Runnable action)
     {
         scheduled++;
-        events.after(program.clock.elapsedNs(delayNs), () ->
+        schedule(delayNs, () ->
         {
             scheduled--;
+            run(action);
+        });
+    }
+
+    /** As {@link #after}, for the client's work. That does not make the program busy, and its errors are Synod's. */
+    private void schedule(final long delayNs, final Runnable action)
+    {
+        events.after(program.clock.elapsedNs(delayNs), () ->
+        {
             if (isAlive && (isPaused() || !late.isEmpty()))
             {
                 late.add(action);
             }
             else if (isAlive)
             {
-                run(action);
+                action.run();
             }
+        });
+    }
+
+    /** Passes the outcome of a call to the program, in a task of its own. */
+    <T> void await(final CompletableFuture<T> call, final CompletableFuture<T> result)
+    {
+        calls++;
+        final CompletableFuture<T> unused = call.whenComplete((value, failure) ->
+        {
+            calls--;
+            after(0, failure == null ? () -> result.complete(value) : () -> result.completeExceptionally(failure));
         });
     }
 
@@ -152,22 +180,6 @@ public final class SimProcess implements SimExecutor.Owner
         {
             fail(thrown);
         }
-    }
-
-    private void pollLater()
-    {
-        final long pauseNs = program.clients.options.clients().pauseNs();
-        events.after(program.random.between(pauseNs / 2, 3 * pauseNs / 2), () ->
-        {
-            if (isAlive && !isPaused())
-            {
-                log.poll(nowNs());
-            }
-            if (isAlive)
-            {
-                pollLater();
-            }
-        });
     }
 
     private boolean isPaused()
@@ -190,13 +202,13 @@ public final class SimProcess implements SimExecutor.Owner
         }
         while (isAlive && !isPaused() && !late.isEmpty())
         {
-            run(late.remove());
+            late.remove().run();
         }
     }
 
     void calm()
     {
-        log.calm();
+        client.calm();
         if (isPaused())
         {
             pausedUntilNs = 0;
@@ -208,22 +220,27 @@ public final class SimProcess implements SimExecutor.Owner
     {
         isAlive = false;
         late.clear();
-        log.crash();
+        client.crash();
     }
 
     List<SimLink> linksTo(final int memberId)
     {
-        return log.linksTo(memberId);
+        return client.linksTo(memberId);
     }
 
     boolean isIdle()
     {
-        return ending != null && scheduled == 0 && late.isEmpty() && !log.isWaiting();
+        return ending != null && scheduled == 0 && calls == 0;
     }
 
     String describe()
     {
-        return log.isWaiting() ? log.describe() : scheduled > 0 ? "it has scheduled tasks" :
-            "it has no pending request and no scheduled task";
+        final Set<Integer> waiting = requests.waiting();
+        if (!waiting.isEmpty())
+        {
+            return "it is waiting for the result of request " + waiting.iterator().next() +
+                (waiting.size() == 1 ? "" : ", and " + (waiting.size() - 1) + " more");
+        }
+        return scheduled + calls > 0 ? "it has scheduled tasks" : "it has no pending request and no scheduled task";
     }
 }

@@ -3,55 +3,94 @@ package io.synod.simulator.application;
 
 import java.util.List;
 
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.AnswerHandler;
+import io.synod.Appender;
 import io.synod.Consistency;
+import io.synod.Querier;
 import io.synod.simulator.cluster.SimClients;
-import io.synod.simulator.cluster.SimSession;
+import io.synod.support.Buffers;
 
 /** A client that queries the members' state machine, one query at a time. */
-public final class SimQuerier extends SimUser
+public final class SimQuerier extends SimUser implements AnswerHandler
 {
     private final List<byte[]> queries;
     private final boolean hasAnyConsistency;
+    private Querier querier;
     private int asked;
+    private boolean isAsking;
 
     /**
      * Creates a client that sends the queries in order, skipping null ones. With {@code hasAnyConsistency}, some
      * queries allow stale answers.
      */
     public SimQuerier(
-        final int client,
+        final int id,
         final SimClients clients,
         final Application application,
         final List<byte[]> queries,
         final boolean hasAnyConsistency)
     {
-        super(client, clients, application, queries.size());
+        super(id, clients, application, queries.size());
         this.queries = queries;
         this.hasAnyConsistency = hasAnyConsistency;
         start();
     }
 
     @Override
-    public void start()
+    protected void onStart()
     {
-        connect();
-        session = new SimSession(client, clients, links, client, application);
+        querier = client.log().newQuerier();
     }
 
     @Override
-    public void poll(final long nowNs)
+    protected void poll()
     {
-        session.poll(nowNs);
-        while (!session.isAsking() && asked < queries.size() &&
-            application.maySend(client, asked + 1, queries.size()) && tryBegin())
+        querier.poll(this);
+        while (!isAsking && asked < queries.size() && application.maySend(id, asked + 1, queries.size()) && tryBegin())
         {
             final byte[] query = queries.get(asked++);
             if (query != null)
             {
-                final Consistency consistency = hasAnyConsistency ? anyConsistency() : Consistency.LINEARIZABLE;
-                application.onQuery(client, asked, query, consistency);
-                session.ask(asked, query, consistency);
+                ask(query, hasAnyConsistency ? anyConsistency() : Consistency.LINEARIZABLE);
             }
+        }
+    }
+
+    private void ask(final byte[] query, final Consistency consistency)
+    {
+        application.onQuery(id, asked, query, consistency);
+        isAsking = true;
+        final long queryId = querier.ask(new UnsafeBuffer(query), 0, query.length, consistency);
+        if (queryId < 0)
+        {
+            onRefused(0, queryId);
+        }
+    }
+
+    @Override
+    public void onAnswer(
+        final long queryId, final long sequence, final DirectBuffer buffer, final int offset, final int length)
+    {
+        isAsking = false;
+        application.onAnswer(id, asked, sequence, Buffers.copy(buffer, offset, length));
+    }
+
+    @Override
+    public void onRefused(final long queryId, final long reason)
+    {
+        isAsking = false;
+        application.onNoAnswer(id, asked);
+    }
+
+    @Override
+    protected void onCrash()
+    {
+        if (isAsking)
+        {
+            onRefused(0, Appender.CLOSED);
         }
     }
 
@@ -69,6 +108,6 @@ public final class SimQuerier extends SimUser
     @Override
     public boolean isAtEnd()
     {
-        return asked == queries.size() && !session.isAsking();
+        return asked == queries.size() && !isAsking;
     }
 }

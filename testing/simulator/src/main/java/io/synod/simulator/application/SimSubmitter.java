@@ -2,9 +2,9 @@
 package io.synod.simulator.application;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 import io.synod.simulator.cluster.SimClients;
-import io.synod.simulator.cluster.SimSession;
 
 /** A client that submits commands to the members' state machine, and waits for each answer. */
 public final class SimSubmitter extends SimUser
@@ -13,61 +13,59 @@ public final class SimSubmitter extends SimUser
     private static final double BURST_CHANCE = 0.1;
 
     private final List<byte[]> commands;
+    private RequestRecorder requests;
     private int offered;
     private int window;
 
     /** Creates a client that sends the commands in order, skipping null ones. */
     public SimSubmitter(
-        final int client, final SimClients clients, final Application application, final List<byte[]> commands)
+        final int id, final SimClients clients, final Application application, final List<byte[]> commands)
     {
-        super(client, clients, application, commands.size());
+        super(id, clients, application, commands.size());
         this.commands = commands;
         start();
     }
 
     @Override
-    public void start()
+    protected void onStart()
     {
-        connect();
-        window = random.pick(1, 2, SimSession.WINDOW_REQUESTS, SimSession.WINDOW_REQUESTS);
-        session = new SimSession(client, clients, links, random.nextLong(), application);
-        session.core.wantAnswers();
+        window = random.pick(1, 2, 8, 8);
+        requests = new RequestRecorder(id, clients.cluster, application, process);
+        client.observe(requests);
     }
 
     @Override
-    public void poll(final long nowNs)
+    protected void poll()
     {
-        session.poll(nowNs);
         final boolean isBurst = hasFaults() && random.chance(BURST_CHANCE);
         final int before = offered;
-        while (offered < commands.size() && session.core.isConnected() && session.waiting() < window &&
-            application.maySend(client, offered + 1, commands.size()) &&
-            (isBurst && offered > before || tryBegin()) && offer())
+        while (offered < commands.size() && requests.waiting().size() < window &&
+            application.maySend(id, offered + 1, commands.size()) && (isBurst && offered > before || tryBegin()))
         {
-            offered++;
+            final byte[] command = commands.get(offered++);
+            if (command != null)
+            {
+                application.onCommand(id, offered, command);
+                final CompletableFuture<?> unused = requests.submit(offered, client.log().submitAsync(command));
+            }
         }
-        session.core.flush();
         if (isBurst && offered > before)
         {
             // Pause with answers outstanding, to test that whichever member leads afterward still has them.
+            client.step();
             pause(random.exponential(2 * options.timing().leaderTimeoutNs()));
         }
     }
 
-    private boolean offer()
+    @Override
+    protected void onCrash()
     {
-        final byte[] command = commands.get(offered);
-        final boolean isSent = command != null && session.offer(offered + 1, command, true);
-        if (isSent)
-        {
-            application.onCommand(client, offered + 1, command);
-        }
-        return command == null || isSent;
+        requests.onCrash();
     }
 
     @Override
     public boolean isAtEnd()
     {
-        return offered == commands.size() && session.waiting() == 0;
+        return offered == commands.size() && requests.waiting().isEmpty();
     }
 }

@@ -8,7 +8,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 import io.synod.LogOptions;
-import io.synod.catalog.Catalog;
 import io.synod.client.catalog.CatalogClient;
 import io.synod.protocol.MemberSet;
 import io.synod.simulator.check.Violation;
@@ -26,17 +25,18 @@ public final class AlteringUser
     public final String name;
 
     private final WholeNodes whole;
+    private final LogsClient client;
     private final SimRandom random;
     /** For each operator, the number of its last alteration that has succeeded. */
     private final Map<String, Integer> confirmed = new TreeMap<>();
     /** The log's id; 0 until the log exists. */
     private int id;
-    private LogClient log;
     private int altering;
 
     public AlteringUser(final WholeNodes whole, final SimRandom random, final String name)
     {
         this.whole = whole;
+        client = whole.connect(whole.events::after);
         this.random = random;
         this.name = name;
         create();
@@ -44,7 +44,8 @@ public final class AlteringUser
 
     private CatalogClient connectCatalog()
     {
-        return new CatalogClient(new FaultyCatalogLink(whole, whole.connect(Catalog.ID), true), random::nextLong);
+        return new CatalogClient(
+            new FaultyCatalogLink(whole, client.catalog(), whole.events::after, true), random::nextLong);
     }
 
     private void create()
@@ -52,7 +53,6 @@ public final class AlteringUser
         then(connectCatalog().create(name, LogOptions.defaults(), true), entry ->
         {
             id = entry.id();
-            log = whole.connect(id);
             OPERATORS.forEach(operator -> alter(connectCatalog(), operator, 1));
         });
     }
@@ -89,15 +89,12 @@ public final class AlteringUser
     {
         final long before = whole.checker.acknowledged(id);
         final CompletableFuture<Void> acknowledged = new CompletableFuture<>();
-        log.sendAfter(0, new byte[1], null, (sequence, reply, failure) ->
+        client.append(id, (sequence, failure) ->
         {
             if (failure == null)
             {
-                whole.events.after(0, () ->
-                {
-                    whole.checker.onAcknowledged(id, sequence, before);
-                    acknowledged.complete(null);
-                });
+                whole.checker.onAcknowledged(id, sequence, before);
+                acknowledged.complete(null);
             }
         });
         return acknowledged;

@@ -29,6 +29,7 @@ import io.synod.simulator.cluster.SimCluster;
 import io.synod.simulator.cluster.SimDisk;
 import io.synod.simulator.cluster.SimMember;
 import io.synod.simulator.cluster.SimNode;
+import io.synod.simulator.cluster.WholeClient;
 
 /**
  * One node of {@link WholeNodes}. It runs the production {@link NodeCatalog}, and has the faults of its directories.
@@ -42,10 +43,11 @@ public final class CatalogNode implements CatalogProbe, CatalogHooks
     final Map<Integer, SimCluster> survivors = new HashMap<>();
     /** The node's zone and priority; null if it reports none. */
     public Site site;
+    /** The client of the current or last process; null before the first. */
+    public LogsClient client;
     /** Null while the node is down. */
     NodeCatalog catalog;
     private CheckedReplicas replicas;
-    private LogClient client;
     private long applierStallNs;
     private long applyLimit;
     private long seenRevision;
@@ -145,10 +147,10 @@ public final class CatalogNode implements CatalogProbe, CatalogHooks
     @Override
     public void onStart()
     {
-        client = new LogClient(whole, Catalog.ID, id, node);
+        client = new LogsClient(whole, WholeClient.inside(node, whole.random, node));
         // Only imports and the upkeep of limited state machines would use the node's own client of named logs.
         final NodeCatalog starting = new NodeCatalog(id, new Site("", 0), node.running.manager(), null,
-            new FaultyCatalogLink(whole, client, true), List.of(CatalogUser.KIND), this);
+            new FaultyCatalogLink(whole, client.catalog(), node, true), List.of(CatalogUser.KIND), this);
         starting.start();
         node.running.core.startSurvey(starting::view, (level, line) -> {});
         catalog = starting;

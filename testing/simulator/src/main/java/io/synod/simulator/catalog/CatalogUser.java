@@ -10,7 +10,6 @@ import io.synod.MachineContext;
 import io.synod.MachineKind;
 import io.synod.ReplicatedStateMachine;
 import io.synod.SynodException;
-import io.synod.catalog.Catalog;
 import io.synod.client.catalog.CatalogClient;
 import io.synod.failure.Reason;
 import io.synod.failure.SynodFailure;
@@ -26,13 +25,13 @@ public final class CatalogUser
 
     public final String name;
     private final WholeNodes whole;
+    private final LogsClient client;
     private final CatalogClient catalog;
     private final double dropChance;
     private final int minReplicas;
 
     /** The log's id; 0 while the log does not exist. */
     private int id;
-    private LogClient log;
     private boolean isWaiting;
     private boolean isAppending;
     private boolean isServed;
@@ -48,8 +47,9 @@ public final class CatalogUser
         this.minReplicas = minReplicas;
         this.whole = whole;
         this.name = name;
-        catalog =
-            new CatalogClient(new FaultyCatalogLink(whole, whole.connect(Catalog.ID), false), whole.random::nextLong);
+        client = whole.connect(whole.events::after);
+        catalog = new CatalogClient(
+            new FaultyCatalogLink(whole, client.catalog(), whole.events::after, false), whole.random::nextLong);
         dropChance = whole.random.pick(0, 0, 5, 40) / 100.0;
         next();
     }
@@ -84,7 +84,6 @@ public final class CatalogUser
                 Violation.check(entry.actual().epoch() > 0, "C1",
                     "a client was given log {} before that log was formed", entry.id());
                 id = entry.id();
-                log = whole.connect(id);
                 isAppending = false;
                 append();
             });
@@ -219,7 +218,7 @@ public final class CatalogUser
         final int logId = id;
         final long before = whole.checker.acknowledged(logId);
         final int firstEpoch = whole.checker.firstEpoch(logId);
-        log.sendAfter(0, new byte[1], null, (sequence, reply, failure) -> whole.events.after(0, () ->
+        client.append(logId, (sequence, failure) ->
         {
             isAppending &= logId != id;
             if (failure == null && firstEpoch == whole.checker.firstEpoch(logId))
@@ -227,7 +226,7 @@ public final class CatalogUser
                 whole.checker.onAcknowledged(logId, sequence, before);
                 isServed = whole.isHealed;
             }
-        }));
+        });
     }
 
     private static final class Idle implements MachineKind

@@ -2,10 +2,12 @@
 package io.synod.simulator.catalog;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 import io.synod.Consistency;
 import io.synod.UnknownOutcomeException;
 import io.synod.client.catalog.CatalogLink;
+import io.synod.simulator.cluster.ClientProcess;
 
 /**
  * A connection to the catalog of {@link WholeNodes}. Until the run's faults end, some requests are late, and some
@@ -14,7 +16,8 @@ import io.synod.client.catalog.CatalogLink;
  * @param repeats whether commands may also arrive a second time, as they do when a catalog agent resends them after a
  *     timeout.
  */
-record FaultyCatalogLink(WholeNodes whole, LogClient client, boolean repeats) implements CatalogLink
+record FaultyCatalogLink(WholeNodes whole, CatalogLink link, ClientProcess process, boolean repeats)
+    implements CatalogLink
 {
     @Override
     public CompletableFuture<byte[]> submit(final byte[] command)
@@ -22,10 +25,10 @@ record FaultyCatalogLink(WholeNodes whole, LogClient client, boolean repeats) im
         if (repeats && chance(0.1))
         {
             final long delayNs = whole.random.exponential(WholeNodes.SECOND_NS);
-            client.sendAfter(delayNs, command, null, (sequence, reply, failure) -> {});
+            final CompletableFuture<byte[]> unused = sendAfter(delayNs, () -> link.submit(command));
         }
         final boolean isLost = chance(0.05);
-        return send(command, null).thenApply(reply ->
+        return send(() -> link.submit(command)).thenApply(reply ->
         {
             if (isLost)
             {
@@ -38,25 +41,19 @@ record FaultyCatalogLink(WholeNodes whole, LogClient client, boolean repeats) im
     @Override
     public CompletableFuture<byte[]> query(final byte[] query, final Consistency consistency)
     {
-        return send(query, consistency);
+        return send(() -> link.query(query, consistency));
     }
 
-    private CompletableFuture<byte[]> send(final byte[] bytes, final Consistency consistency)
+    private CompletableFuture<byte[]> send(final Supplier<CompletableFuture<byte[]>> request)
     {
-        final CompletableFuture<byte[]> result = new CompletableFuture<>();
-        final long delayNs = chance(0.02) ? whole.random.exponential(WholeNodes.SECOND_NS) : 0;
-        client.sendAfter(delayNs, bytes, consistency, (sequence, reply, failure) ->
-        {
-            if (failure == null)
-            {
-                result.complete(reply);
-            }
-            else
-            {
-                result.completeExceptionally(failure);
-            }
-        });
-        return result;
+        return sendAfter(chance(0.02) ? whole.random.exponential(WholeNodes.SECOND_NS) : 0, request);
+    }
+
+    private CompletableFuture<byte[]> sendAfter(final long delayNs, final Supplier<CompletableFuture<byte[]>> request)
+    {
+        final CompletableFuture<Void> due = new CompletableFuture<>();
+        process.after(delayNs, () -> due.complete(null));
+        return due.thenCompose(nothing -> request.get());
     }
 
     private boolean chance(final double probability)

@@ -25,12 +25,15 @@ import io.synod.protocol.Slot;
 import io.synod.quorum.CurrentMembership;
 import io.synod.quorum.Membership;
 import io.synod.simulator.check.Violation;
+import io.synod.simulator.cluster.ClientProcess;
 import io.synod.simulator.cluster.MachineSource;
 import io.synod.simulator.cluster.SimCluster;
 import io.synod.simulator.cluster.SimDisk;
 import io.synod.simulator.cluster.SimMember;
 import io.synod.simulator.cluster.SimNodes;
+import io.synod.simulator.cluster.WholeClient;
 import io.synod.simulator.environment.EventQueue;
+import io.synod.simulator.environment.SimClock;
 import io.synod.simulator.plan.NodeSettings;
 import io.synod.simulator.plan.SimOptions;
 import io.synod.simulator.plan.SimRandom;
@@ -64,6 +67,7 @@ public final class WholeNodes
     private final SimOptions options;
     private final Function<LogInfo, MachineSource> sources;
     private final Consumer<String> lines;
+    private final List<WholeClient> clients = new ArrayList<>();
     /**
      * The current {@link SimCluster} of each log, by id. A log gets a new one when it is bootstrapped again or
      * recovered.
@@ -170,11 +174,6 @@ public final class WholeNodes
         return logs.containsKey(MAIN_LOG) ? log(MAIN_LOG).chosen.membership() : Membership.ofVoters(settings.nodes());
     }
 
-    boolean isLinked(final int from, final int to)
-    {
-        return from == OUTSIDE || nodes.network.isUp(from, to) && nodes.network.isUp(to, from);
-    }
-
     /** Returns the named logs that can be used, according to the newest state of any replica of the catalog. */
     public List<LogInfo> logs()
     {
@@ -223,6 +222,7 @@ public final class WholeNodes
         isHealed = true;
         nodes.network.calm(options.membership().members());
         nodes.logs.forEach(log -> log.clients.finish());
+        clients.forEach(WholeClient::calm);
         machines.forEach(CatalogNode::mend);
     }
 
@@ -245,9 +245,20 @@ public final class WholeNodes
         log(MAIN_LOG).clients.checkEnd();
     }
 
-    LogClient connect(final int logId)
+    /** Starts a client outside the cluster. */
+    public LogsClient connect(final ClientProcess process)
     {
-        return new LogClient(this, logId, OUTSIDE, events::after);
+        return new LogsClient(this, WholeClient.outside(nodes, random, new SimClock(options, events, random), process));
+    }
+
+    void add(final WholeClient client)
+    {
+        clients.removeIf(WholeClient::isDead);
+        clients.add(client);
+        if (isHealed)
+        {
+            client.calm();
+        }
     }
 
     /** Describes what the healed nodes have yet to achieve; empty if they have settled. */

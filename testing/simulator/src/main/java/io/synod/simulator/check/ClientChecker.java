@@ -17,11 +17,18 @@ public final class ClientChecker
 {
     private final OrderChecker order;
     private final Map<Long, long[]> nameOf = new HashMap<>();
+    private final Set<Long> offered = new HashSet<>();
     private final Set<Long> sessionsEnded = new HashSet<>();
 
     public ClientChecker(final OrderChecker order)
     {
         this.order = order;
+    }
+
+    /** Records a command that may reach a member in memory, and so without {@link #onSent}. */
+    public void onOffered(final long command)
+    {
+        offered.add(command);
     }
 
     /** Records that a client sends or resends a command. */
@@ -65,9 +72,8 @@ public final class ClientChecker
         for (long sequence = 1; sequence <= order.commandCount(); sequence++)
         {
             final long command = order.commandAt(sequence);
-            final long[] name = nameOf.get(command);
-            Violation.check(name != null, "I14", "command {} is in the log at sequence {}, but no client sent it",
-                command, sequence);
+            Violation.check(nameOf.containsKey(command) || offered.contains(command), "I14",
+                "command {} is in the log at sequence {}, but no client sent it", command, sequence);
         }
     }
 }

@@ -6,7 +6,6 @@ import java.util.Map;
 
 import io.synod.memory.MemoryRecord;
 import io.synod.protocol.SubscriptionDescriptor;
-import io.synod.session.OwnerRecord;
 import io.synod.session.SavedPositions;
 
 /** Models the positions of named subscriptions independently, and checks every member against the model (I15). */
@@ -35,8 +34,7 @@ public final class PositionChecker
             SubscriptionDescriptor.HEADER_LENGTH, SubscriptionDescriptor.nameLength(record.body(), 0));
         if (name.startsWith(" "))
         {
-            owners.onOwner(
-                record, OwnerRecord.owner(record.body(), SubscriptionDescriptor.HEADER_LENGTH, name.length()));
+            owners.onRecord(record, SubscriptionDescriptor.HEADER_LENGTH, name.length());
             return;
         }
         if (OwnerChecker.NAME.equals(name))

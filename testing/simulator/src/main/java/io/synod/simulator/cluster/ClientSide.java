@@ -1,36 +1,32 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator.cluster;
 
-import java.util.ArrayList;
-import java.util.List;
-
 import org.agrona.DirectBuffer;
 
 import io.synod.member.metrics.Metric;
 import io.synod.memory.MemoryRecord;
+import io.synod.simulator.check.Violation;
+import io.synod.simulator.environment.SimStream;
+import io.synod.transport.FrameError;
 import io.synod.transport.aeron.ControlledFrameHandler;
 import io.synod.transport.client.ClientIdentity;
+import io.synod.transport.client.RequestAdapter;
 
-/** The ends that the clients' links have on one node, for one log. They outlive the member's restarts. */
-public final class ClientSide
+/** One log's member on a node, as its clients see it. A client that is only a core has its links to this end. */
+public final class ClientSide extends LinkEnd
 {
-    final List<SimLink> links = new ArrayList<>();
     final ClientIdentity identity;
+    private final SimCluster cluster;
     /** The bytes in the bodies of all requests that clients have sent to this member. */
     public long requestBytes;
     /** This and the next are null while the member is down. */
     private SimMember member;
     private ExpiryWatch expiry;
 
-    ClientSide(final int logId)
+    ClientSide(final SimCluster cluster)
     {
-        identity = new ClientIdentity(NodeConfigs.CLUSTER_ID, logId);
-    }
-
-    void attach(final SimLink link)
-    {
-        links.removeIf(SimLink::isGone);
-        links.add(link);
+        this.cluster = cluster;
+        identity = new ClientIdentity(NodeConfigs.CLUSTER_ID, cluster.logId);
     }
 
     void onStart(final SimMember started)
@@ -47,16 +43,19 @@ public final class ClientSide
         links.forEach(SimLink::onMemberCrash);
     }
 
+    @Override
     boolean isAlive()
     {
         return member != null;
     }
 
+    @Override
     boolean isNamedLog()
     {
         return identity.groupId() != 0;
     }
 
+    @Override
     void wake()
     {
         if (isAlive())
@@ -65,20 +64,36 @@ public final class ClientSide
         }
     }
 
-    /** Passes the requests that have arrived to the node's duty cycle, and returns their number. */
-    int poll(final ControlledFrameHandler handler)
+    @Override
+    void onSent(final DirectBuffer head, final DirectBuffer body, final int offset, final int length)
     {
-        int count = 0;
-        for (int i = 0; i < links.size() && isAlive(); i++)
-        {
-            count += links.get(i).pollRequests(handler, member.parts.requests);
-        }
-        return count;
+        requestBytes += length;
+        final SentCommands checker = cluster.clients.checker::onSent;
+        checker.read(head, body, offset, length);
     }
 
-    void onTaken(final DirectBuffer frame)
+    @Override
+    boolean deliver(final SimStream.Frame frame, final ControlledFrameHandler handler)
     {
-        expiry.onFrame(frame);
+        final RequestAdapter adapter = member.parts.requests;
+        final long acceptedBefore = adapter.count(FrameError.NONE);
+        if (!handler.onFrame(frame.bytes(), 0, frame.bytes().capacity()) || !isAlive())
+        {
+            Violation.check(!isNamedLog() || !isAlive(), "isolation",
+                "log {} left a frame unread, which blocks the other logs on that stream", cluster.logId);
+            return false;
+        }
+        frame.checkAccepted(adapter.count(FrameError.NONE) - acceptedBefore);
+        onTaken(frame);
+        return true;
+    }
+
+    void onTaken(final SimStream.Frame frame)
+    {
+        if (!frame.isCorrupted() && isAlive())
+        {
+            expiry.onFrame(frame.bytes());
+        }
     }
 
     void onAppend(MemoryRecord record)

@@ -10,6 +10,7 @@ import io.synod.member.config.Activation;
 import io.synod.member.config.LiveOptions;
 import io.synod.member.config.MemberConfig;
 import io.synod.member.config.Tuning;
+import io.synod.node.ClientConfig;
 import io.synod.protocol.MemberSet;
 import io.synod.replica.ReplicaConfig;
 import io.synod.role.Limits;
@@ -63,6 +64,14 @@ final class NodeConfigs
             LiveOptions.DEFAULT, node.startRules, options.leaseNs(),
             source == null || source.isActivationAutomatic(id) ? Activation.AUTOMATIC : Activation.MANUAL,
             tuning(node), node.disks);
+    }
+
+    static ClientConfig ofClient(final SimOptions options)
+    {
+        final MemberAddresses members = MemberAddresses.of(
+            IntStream.range(0, options.memberCount()).mapToObj(id -> addressOf(id, false)).toList());
+        return new ClientConfig(members, ClientConfig.DEFAULT_CLUSTER_NAME, "localhost", options.clientTimes(),
+            options.limits().maxCommandLength(), TRANSPORT, false);
     }
 
     static JournalConfig journal(final SimNode node)

@@ -41,6 +41,7 @@ public final class RunningNode
     final List<SimMember> members = new CopyOnWriteArrayList<>();
     public NodeStorage storage;
     public NodeCore core;
+    boolean hasClient;
     /** Tell the sources of the running state machines that they have ended. */
     private final List<Runnable> machineEnds = new ArrayList<>();
     private final Set<NamedReplica> failed = new HashSet<>();

@@ -92,7 +92,7 @@ public final class SimClient extends SimPolled implements AckHandler
     @Override
     public void poll(final long nowNs)
     {
-        core.onTime(nowNs, this, SimSession.NO_QUERIES);
+        core.onTime(nowNs, this, ClientCore.NO_QUERIES);
         links.pollReplies();
         if (random.chance(0.5))
         {

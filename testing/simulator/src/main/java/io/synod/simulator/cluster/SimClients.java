@@ -22,7 +22,7 @@ public final class SimClients
     public final EventQueue events;
     public final SimCluster cluster;
     public final OrderChecker order;
-    final ClientChecker checker;
+    public final ClientChecker checker;
     public final List<SimClient> appenders = new ArrayList<>();
     private final List<SimSubscriber> subscribers = new ArrayList<>();
     /** The appenders, the subscribers, and clients of other kinds. */
@@ -60,18 +60,9 @@ public final class SimClients
         all.addAll(subscribers);
     }
 
-    /**
-     * The clients' timeouts. Keep-alives are frequent enough for the worst clock drift. A client gives up on a silent
-     * member only after more than two keep-alive intervals.
-     */
     public ClientTimes times()
     {
-        final long keepAliveNs = options.clients().sessionTimeoutNs() / 6;
-        final long heartbeatNs = options.timing().heartbeatIntervalNs();
-        final long retryNs = options.timing().leaderTimeoutNs() / 2;
-        // A client sees an acknowledgement only at its next poll.
-        final long ownAckNs = retryNs / 2 + 2 * options.clients().pauseNs();
-        return new ClientTimes(heartbeatNs / 2, keepAliveNs, 2 * keepAliveNs + 4 * heartbeatNs, retryNs, ownAckNs);
+        return options.clientTimes();
     }
 
     public SimLinks newLinks(final SimRandom random)
@@ -188,9 +179,11 @@ public final class SimClients
 
     String describe()
     {
-        return Stream.concat(
+        return Stream.of(
             appenders.stream().filter(client -> !client.isIdle()).map(SimClient::describe),
-            subscribers.stream().filter(subscriber -> !subscriber.isAtEnd()).map(SimSubscriber::describe))
-            .map(text -> "; " + text).collect(Collectors.joining());
+            subscribers.stream().filter(subscriber -> !subscriber.isAtEnd()).map(SimSubscriber::describe),
+            all.stream().filter(client -> client instanceof SimApplication && !client.isSatisfied())
+                .map(client -> ((SimApplication)client).describe()))
+            .flatMap(texts -> texts).map(text -> "; " + text).collect(Collectors.joining());
     }
 }

@@ -39,7 +39,7 @@ public final class SimCluster
     public final SimOptions options;
     public final EventQueue events;
     /** The machines, which this log may share with others. */
-    final SimNodes nodes;
+    public final SimNodes nodes;
     public final int logId;
     public final ChosenLog chosen;
     /** Null if the members have no state machine. */
@@ -54,7 +54,7 @@ public final class SimCluster
     public final SimOperator operator;
     public final SimRestores restores;
     /** Increases with each restore from a backup, so that clients can detect that the cluster was replaced. */
-    long formation = 1;
+    public long formation = 1;
 
     /** Starts a cluster whose nodes have no other log. */
     public SimCluster(final SimOptions options, final MachineSource application, final Consumer<String> lines)
@@ -80,11 +80,12 @@ public final class SimCluster
         trace = new Trace(events, lines);
         trace.options(options.membership());
         nodes = shared == null ? new SimNodes(options, events, trace, false) : shared;
+        nodes.mainLog = logId == 0 ? this : nodes.mainLog;
         network = nodes.network;
         final DirectBuffer first = encode(options.membership(), Memberships.digests());
         for (int i = 0; i < options.memberCount(); i++)
         {
-            services.add(new ClientSide(logId));
+            services.add(new ClientSide(this));
             members.add(null);
             place(new MemberOrigin(i, 0, first, Slot.NONE, null));
         }

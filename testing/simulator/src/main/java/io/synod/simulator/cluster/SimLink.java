@@ -2,27 +2,19 @@
 package io.synod.simulator.cluster;
 
 import java.util.List;
+import java.util.function.Predicate;
 
 import org.agrona.DirectBuffer;
 
 import io.synod.codecs.client.AcksDecoder;
-import io.synod.codecs.client.AppendAtomicDecoder;
-import io.synod.codecs.client.AppendBatchDecoder;
-import io.synod.codecs.client.AppendDecoder;
-import io.synod.codecs.client.AppendTaggedDecoder;
-import io.synod.codecs.client.AppendWideDecoder;
 import io.synod.codecs.client.ClientHeaderDecoder;
-import io.synod.simulator.check.ClientChecker;
 import io.synod.simulator.check.Violation;
+import io.synod.simulator.environment.EventQueue;
 import io.synod.simulator.environment.SimPart;
 import io.synod.simulator.environment.SimStream;
+import io.synod.simulator.plan.SimOptions;
 import io.synod.simulator.plan.SimRandom;
-import io.synod.transport.FrameError;
-import io.synod.transport.aeron.ControlledFrameHandler;
 import io.synod.transport.aeron.ResponseStream;
-import io.synod.transport.client.CommandsAdapter;
-import io.synod.transport.client.ReplyAdapter;
-import io.synod.transport.client.RequestAdapter;
 
 /**
  * The link between one client and one member: a stream each for requests, answers and subscribed commands. While
@@ -31,8 +23,6 @@ import io.synod.transport.client.RequestAdapter;
  */
 public final class SimLink extends SimPart
 {
-    /** The size of the field that contains the body's length. It follows a message's fixed block. */
-    private static final int BODY_HEADER_LENGTH = 4;
     private static final int FRAMES_PER_TURN = 20;
     private static final int CALM_LENGTH = 64;
     /** The probability that a frame wakes the member. Other frames wait until the member next polls. */
@@ -40,9 +30,8 @@ public final class SimLink extends SimPart
     private static final double NOTICED_AT_ONCE = 0.3;
 
     private final ClientHeaderDecoder header = new ClientHeaderDecoder();
-    private final ClientSide member;
+    private final LinkEnd member;
     final long connectionId;
-    private final ClientChecker checker;
     private final SimStream requests;
     private final SimStream answers;
     private final SimStream commands;
@@ -63,10 +52,14 @@ public final class SimLink extends SimPart
     /** Wakes the client. Null if the client polls at its own pace; then only some requests wake the member. */
     private Runnable onArrival;
 
-    SimLink(final SimClients clients, final SimRandom random, final ClientSide member, final long connectionId)
+    SimLink(
+        final SimOptions options,
+        final EventQueue events,
+        final SimRandom random,
+        final LinkEnd member,
+        final long connectionId)
     {
-        super(clients.options, clients.events, random);
-        checker = clients.checker;
+        super(options, events, random);
         this.member = member;
         this.connectionId = connectionId;
         final int length = options.clients().streamLength();
@@ -75,6 +68,7 @@ public final class SimLink extends SimPart
         commands = new SimStream(length);
         streams = List.of(requests, answers, commands);
         connectLater();
+        member.attach(this);
     }
 
     // The following methods are the client's end of the link.
@@ -98,11 +92,7 @@ public final class SimLink extends SimPart
             return false;
         }
         final long arrivesNs = send(requests, SimStream.join(head, headLength, body, bodyOffset, length));
-        if (length > 0)
-        {
-            member.requestBytes += length;
-            noteAppends(head, headLength, body, bodyOffset, length);
-        }
+        member.onSent(head, body, bodyOffset, length);
         // A sleeping replica does not poll, so its node wakes it for each frame.
         final boolean isPrompt = isLocal || isCalm && member.isNamedLog() || onArrival != null;
         if (isConnected && (random.chance(WAKES_MEMBER) || isPrompt))
@@ -110,31 +100,6 @@ public final class SimLink extends SimPart
             events.after(arrivesNs - events.nowNs(), member::wake);
         }
         return true;
-    }
-
-    private void noteAppends(
-        final DirectBuffer head, final int headLength, final DirectBuffer body, final int bodyOffset, final int length)
-    {
-        final int templateId = header.wrap(head, 0).templateId();
-        final boolean isAlone = templateId == AppendDecoder.TEMPLATE_ID;
-        final boolean isWide = templateId == AppendWideDecoder.TEMPLATE_ID;
-        final boolean isTagged = templateId == AppendTaggedDecoder.TEMPLATE_ID;
-        if (!isAlone && !isWide && !isTagged && templateId != AppendBatchDecoder.TEMPLATE_ID &&
-            templateId != AppendAtomicDecoder.TEMPLATE_ID)
-        {
-            return;
-        }
-        final int at =
-            headLength - BODY_HEADER_LENGTH - (isTagged ? AppendTaggedDecoder.BLOCK_LENGTH :
-            isWide ? AppendWideDecoder.BLOCK_LENGTH : AppendDecoder.BLOCK_LENGTH);
-        final long sessionId = head.getLong(at + AppendDecoder.sessionIdEncodingOffset());
-        final long requestId = head.getLong(at + AppendDecoder.requestIdEncodingOffset());
-        int from = bodyOffset;
-        for (long i = 0; from < bodyOffset + length; i++)
-        {
-            checker.onSent(sessionId, requestId + i, body, from + (isAlone ? 0 : Integer.BYTES));
-            from += isAlone ? length : Integer.BYTES + body.getInt(from);
-        }
     }
 
     private long send(final SimStream stream, final byte[] bytes)
@@ -147,50 +112,43 @@ public final class SimLink extends SimPart
         return arrivesNs;
     }
 
-    void pollReplies(final ReplyAdapter adapter)
+    int pollReplies(final Predicate<SimStream.Frame> client)
     {
-        for (int i = 0; i < FRAMES_PER_TURN && !isCut; i++)
-        {
-            final SimStream.Frame frame = answers.arrived(events.nowNs());
-            if (frame == null)
-            {
-                return;
-            }
-            answers.remove();
-            final long acceptedBefore = adapter.count(FrameError.NONE);
-            adapter.onFrame(frame.bytes(), 0, frame.bytes().capacity());
-            checkAccepted(frame, adapter.count(FrameError.NONE) - acceptedBefore);
-        }
+        return poll(answers, client);
     }
 
-    /** Passes arrived commands to the client, until the client applies back-pressure. */
-    void pollCommands(final CommandsAdapter adapter)
+    int pollCommands(final Predicate<SimStream.Frame> client)
     {
-        for (int i = 0; i < FRAMES_PER_TURN && !isCut; i++)
-        {
-            final SimStream.Frame frame = commands.arrived(events.nowNs());
-            final long acceptedBefore = adapter.count(FrameError.NONE);
-            if (frame == null || !adapter.onFrame(frame.bytes(), 0, frame.bytes().capacity()))
-            {
-                return;
-            }
-            commands.remove();
-            checkAccepted(frame, adapter.count(FrameError.NONE) - acceptedBefore);
-        }
+        return poll(commands, client);
     }
 
-    private void checkAccepted(final SimStream.Frame frame, final long accepted)
+    /** Passes arrived frames to their receiver until it refuses one, and returns the number that it took. */
+    private int poll(final SimStream stream, final Predicate<SimStream.Frame> receiver)
     {
-        Violation.check(accepted == (frame.isCorrupted() ? 0 : 1), "W1",
-            "connection {} accepted {} frames, but must accept an intact frame and reject a corrupted one",
-            connectionId, accepted);
+        int count = 0;
+        for (; count < FRAMES_PER_TURN && !isCut; count++)
+        {
+            final SimStream.Frame frame = stream.arrived(events.nowNs());
+            if (frame == null || !receiver.test(frame))
+            {
+                break;
+            }
+            stream.remove();
+        }
+        return count;
     }
 
     /** Called when the client crashes. A prefix of its requests in flight may still arrive. */
     void crash()
     {
-        isClientThere = false;
         requests.lose(random.between(0, requests.size()));
+        leave();
+    }
+
+    /** Called when the client closes its end. */
+    void leave()
+    {
+        isClientThere = false;
         events.after(lingerNs(), this::breakOff);
     }
 
@@ -201,29 +159,9 @@ public final class SimLink extends SimPart
 
     // The following methods are the member's end of the link.
 
-    /** Passes arrived requests to the node, until it applies back-pressure, and returns their number. */
-    int pollRequests(final ControlledFrameHandler handler, final RequestAdapter adapter)
+    int pollRequests(final Predicate<SimStream.Frame> node)
     {
-        int count = 0;
-        for (; count < FRAMES_PER_TURN && !isCut && isConnected; count++)
-        {
-            final SimStream.Frame frame = requests.arrived(events.nowNs());
-            final long acceptedBefore = adapter.count(FrameError.NONE);
-            if (frame == null || !handler.onFrame(frame.bytes(), 0, frame.bytes().capacity()) || !member.isAlive())
-            {
-                Violation.check(frame == null || !member.isNamedLog() || !member.isAlive(), "isolation",
-                    "a named log left a frame of connection {} unread, which blocks the other logs on that stream",
-                    connectionId);
-                break;
-            }
-            requests.remove();
-            checkAccepted(frame, adapter.count(FrameError.NONE) - acceptedBefore);
-            if (!frame.isCorrupted())
-            {
-                member.onTaken(frame.bytes());
-            }
-        }
-        return count;
+        return isConnected ? poll(requests, node) : 0;
     }
 
     /** Called when the member crashes. A prefix of the frames that it sent may still arrive. */

@@ -8,7 +8,9 @@ import java.util.stream.IntStream;
 import io.synod.client.ClientCore;
 import io.synod.client.MemberLinks;
 import io.synod.client.Members;
+import io.synod.simulator.environment.SimStream;
 import io.synod.simulator.plan.SimRandom;
+import io.synod.transport.FrameError;
 import io.synod.transport.client.ClientIdentity;
 import io.synod.transport.client.CommandsAdapter;
 import io.synod.transport.client.CommandsInbox;
@@ -20,6 +22,7 @@ import io.synod.transport.client.RequestOutbox;
 /** The links from one client instance to all members. */
 public final class SimLinks implements MemberLinks
 {
+    static final String RESPONSE_CHANNEL = "aeron:udp?endpoint=localhost:1";
     /**
      * The batch limit in bytes, enough for a few commands. Only one client in four uses batching, because unbatched
      * commands test more: they fill more slots, so members have more chances to disagree.
@@ -50,9 +53,8 @@ public final class SimLinks implements MemberLinks
         memberIds = IntStream.range(0, members.size()).toArray();
         for (int i = 0; i < memberIds.length; i++)
         {
-            final ClientSide side = members.get(i).clientSide;
-            final SimLink link = new SimLink(clients, random, side, connectionId);
-            side.attach(link);
+            final SimLink link =
+                new SimLink(clients.options, clients.events, random, members.get(i).clientSide, connectionId);
             links.add(link);
             outboxes.add(new RequestEncoder(identity, i, connectionId, link::sendRequest));
         }
@@ -135,7 +137,7 @@ public final class SimLinks implements MemberLinks
     public boolean sendConnect(final int memberId)
     {
         return outboxes.get(memberId)
-            .sendConnect((int)connectionId, (int)connectionId, "aeron:udp?endpoint=localhost:1");
+            .sendConnect((int)connectionId, (int)connectionId, RESPONSE_CHANNEL);
     }
 
     public void deliverRepliesTo(final ReplyInbox inbox)
@@ -158,13 +160,32 @@ public final class SimLinks implements MemberLinks
         // The responses of the client's own member come first, because they have had the shortest way.
         for (int i = 0; i < links.size(); i++)
         {
-            links.get((Math.max(0, ownMemberId) + i) % links.size()).pollReplies(replies);
+            links.get((Math.max(0, ownMemberId) + i) % links.size()).pollReplies(this::onReply);
         }
+    }
+
+    private boolean onReply(final SimStream.Frame frame)
+    {
+        final long acceptedBefore = replies.count(FrameError.NONE);
+        replies.onFrame(frame.bytes(), 0, frame.bytes().capacity());
+        frame.checkAccepted(replies.count(FrameError.NONE) - acceptedBefore);
+        return true;
     }
 
     public void pollCommands()
     {
-        links.forEach(link -> link.pollCommands(commands));
+        links.forEach(link -> link.pollCommands(this::onCommands));
+    }
+
+    private boolean onCommands(final SimStream.Frame frame)
+    {
+        final long acceptedBefore = commands.count(FrameError.NONE);
+        final boolean isTaken = commands.onFrame(frame.bytes(), 0, frame.bytes().capacity());
+        if (isTaken)
+        {
+            frame.checkAccepted(commands.count(FrameError.NONE) - acceptedBefore);
+        }
+        return isTaken;
     }
 
     public String describe(final Members known)
@@ -176,11 +197,6 @@ public final class SimLinks implements MemberLinks
             text.append(links.get(i).describe());
         }
         return text.toString();
-    }
-
-    public void onArrival(final Runnable wakeClient)
-    {
-        links.forEach(link -> link.onArrival(wakeClient));
     }
 
     public void crash()

@@ -35,6 +35,7 @@ public final class SimNode extends SimPart implements ClientProcess
     public final SimClock clock;
     public final CrashPoint crashPoint = new CrashPoint();
     public final SimEnvironment disks;
+    final NodeSide clientSide = new NodeSide(this);
     /** By log id, the members that the run has placed here. Empty if a catalog places them. */
     final Map<Integer, SimMember> placed = new TreeMap<>();
     /** Null in runs without a catalog. */
@@ -88,6 +89,7 @@ public final class SimNode extends SimPart implements ClientProcess
         nodes.network.onStartOrCrash(memberId, true);
         running = new RunningNode(this, mainDisk, placed.isEmpty() ? null : placed.get(0).cluster.application);
         scheduleTick(crashes);
+        clientSide.links.forEach(SimLink::onMemberStart);
         step(running::start, false);
     }
 
@@ -157,6 +159,7 @@ public final class SimNode extends SimPart implements ClientProcess
         disks.onCrash();
         nodes.network.onStartOrCrash(memberId, false);
         crashed.onCrash();
+        clientSide.links.forEach(SimLink::onMemberCrash);
         if (isPowerLost)
         {
             disks.all().forEach(SimDisk::losePower);
@@ -278,7 +281,7 @@ public final class SimNode extends SimPart implements ClientProcess
         }
     }
 
-    private void wakeSoon()
+    void wakeSoon()
     {
         if (!isRoundDue)
         {
@@ -313,6 +316,12 @@ public final class SimNode extends SimPart implements ClientProcess
     public boolean isAlive()
     {
         return running != null;
+    }
+
+    /** Whether the node runs, and has had no client of its own since it started. */
+    public boolean lacksClient()
+    {
+        return isAlive() && running.core != null && !running.hasClient;
     }
 
     boolean isPaused()

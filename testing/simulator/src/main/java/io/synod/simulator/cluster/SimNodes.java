@@ -33,6 +33,8 @@ public final class SimNodes
     public final List<SimCluster> logs = new ArrayList<>();
     /** Null unless the run checks the leaders' time. */
     public LeaderTimeCheck clocks;
+    /** The newest cluster of the main log; null until there is one. */
+    SimCluster mainLog;
     private int incarnations;
     private long connections;
 

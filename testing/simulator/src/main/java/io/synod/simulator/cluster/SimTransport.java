@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.stream.Stream;
 
 import org.agrona.DirectBuffer;
 
@@ -140,7 +141,7 @@ final class SimTransport implements NodeTransport, PeerLinks, ClientStreams
     @Override
     public int poll(final ControlledFrameHandler handler, final int fragmentLimit)
     {
-        int count = 0;
+        int count = node.clientSide.poll(handler);
         for (final SimMember member : process.members)
         {
             count += member.clientSide.poll(handler);
@@ -175,7 +176,9 @@ final class SimTransport implements NodeTransport, PeerLinks, ClientStreams
     /** A simulated client uses the id of its connection for its streams. */
     private Optional<SimLink> linkOf(final int streamId)
     {
-        return process.members.stream().flatMap(member -> member.clientSide.links.stream())
+        return Stream.concat(
+            node.clientSide.links.stream(),
+            process.members.stream().flatMap(member -> member.clientSide.links.stream()))
             .filter(link -> link.connectionId == streamId).findAny();
     }
 }

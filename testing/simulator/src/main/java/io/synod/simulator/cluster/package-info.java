@@ -7,6 +7,7 @@
  *   SimNodes --&gt; SimNode (a machine) --&gt; RunningNode (its process, until it crashes)
  *   SimCluster (a log) --&gt; SimMember (on one node) --&gt; SimDisk
  *                      --&gt; SimClients --&gt; SimLink --&gt; ClientSide
+ *   WholeClient (a production client) --&gt; SimChannels --&gt; SimLink --&gt; NodeSide
  * </pre>
  *
  * May import: environment, plan, check.

@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.simulator.check.Violation;
 import io.synod.simulator.plan.SimRandom;
 
 /**
@@ -17,6 +18,12 @@ public final class SimStream
     /** A frame in flight. A corrupted one has a changed byte, or is cut short. */
     public record Frame(long arrivesNs, DirectBuffer bytes, boolean isCorrupted)
     {
+        /** Checks how many frames the receiver's adapter has accepted while it read this one. */
+        public void checkAccepted(final long accepted)
+        {
+            Violation.check(accepted == (isCorrupted ? 0 : 1), "W1",
+                "{} frames were accepted, but an intact frame must be accepted and a corrupted one rejected", accepted);
+        }
     }
 
     private final ArrayDeque<Frame> inFlight = new ArrayDeque<>();

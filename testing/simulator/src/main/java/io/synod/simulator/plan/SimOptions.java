@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator.plan;
 
+import io.synod.client.ClientTimes;
 import io.synod.protocol.MemberSet;
 import io.synod.quorum.Membership;
 import io.synod.quorum.Quorum;
@@ -196,5 +197,18 @@ public record SimOptions(
             random.pick(8, 16),
             random.pick(1, 4, 16),
             random.pick(1, 4, 32, 1 << 20));
+    }
+
+    /**
+     * The clients' timeouts. Keep-alives are frequent enough for the worst clock drift. A client gives up on a silent
+     * member only after more than two keep-alive intervals.
+     */
+    public ClientTimes clientTimes()
+    {
+        final long keepAliveNs = clients.sessionTimeoutNs() / 6;
+        final long heartbeatNs = timing.heartbeatIntervalNs();
+        final long retryNs = timing.leaderTimeoutNs() / 2;
+        return new ClientTimes(heartbeatNs / 2, keepAliveNs, 2 * keepAliveNs + 4 * heartbeatNs, retryNs,
+            retryNs / 2 + 2 * clients.pauseNs());
     }
 }

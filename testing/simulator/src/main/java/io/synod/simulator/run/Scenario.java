@@ -39,7 +39,9 @@ public enum Scenario
     /** Directories go back or are wiped, founders are late, and nodes starve or are older: {@link HostsRun}. */
     HOSTS(47, 17),
     /** All faults, with conditional appends and filters: {@link SubjectsRun}. */
-    SUBJECTS(19, 3);
+    SUBJECTS(19, 3),
+    /** All faults, with applications that use whole clients: {@link ClientsRun}. */
+    CLIENTS(23, 6);
 
     private final int seedsPerRun;
     private final int remainder;
@@ -79,6 +81,7 @@ public enum Scenario
             case MACHINES -> MachineFaultsRun.run(seed, lines);
             case WIDE_WINDOWS -> WideWindowsRun.run(seed, lines);
             case SUBJECTS -> SubjectsRun.run(seed, lines);
+            case CLIENTS -> ClientsRun.run(seed, lines);
             case HOSTS -> HostsRun.run(seed, lines);
         };
     }

@@ -3,19 +3,17 @@ package io.synod.simulator.workload;
 
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 
 import io.synod.Consistency;
-import io.synod.simulator.cluster.ClientListener;
+import io.synod.simulator.cluster.SimApplication;
 import io.synod.simulator.cluster.SimClients;
-import io.synod.simulator.cluster.SimPolled;
-import io.synod.simulator.cluster.SimSession;
+import io.synod.simulator.cluster.WholeClient;
 import io.synod.simulator.plan.SimRandom;
 
 /** A client of {@link FaultyMachine}s that sends one request at a time, and counts the answers. */
-public final class SimProber extends SimPolled implements ClientListener
+public final class SimProber extends SimApplication
 {
-    private static final int CLIENT = 1;
-
     /** What the client sends without being told to. */
     public enum Load
     {
@@ -26,23 +24,13 @@ public final class SimProber extends SimPolled implements ClientListener
     public long answers;
     public long corruptAnswers;
     private final Queue<Byte> ordered = new ArrayDeque<>();
-    private SimSession session;
-    private int requests;
+    private boolean isWaiting;
 
     public SimProber(final SimClients clients, final SimRandom random)
     {
         super(clients, random);
         clients.add(this);
         start();
-        pollEvery(options.clients().pauseNs());
-    }
-
-    @Override
-    public void start()
-    {
-        links = clients.newLinks(random);
-        session = new SimSession(CLIENT, clients, links, random.nextLong(), this);
-        session.core.wantAnswers();
     }
 
     /** Sends one command, whatever the load is. */
@@ -53,42 +41,55 @@ public final class SimProber extends SimPolled implements ClientListener
 
     public boolean isIdle()
     {
-        return ordered.isEmpty() && session.waiting() == 0 && !session.isAsking();
+        return ordered.isEmpty() && !isWaiting;
     }
 
     @Override
-    public void poll(final long nowNs)
+    protected void onStart()
     {
-        session.poll(nowNs);
-        if (session.waiting() > 0 || session.isAsking() || !session.core.isConnected())
+        isWaiting = false;
+    }
+
+    @Override
+    protected void poll()
+    {
+        if (isWaiting)
         {
             return;
         }
         if (!ordered.isEmpty() || load == Load.COMMANDS)
         {
-            if (session.offer(++requests, new byte[] {ordered.isEmpty() ? FaultyMachine.PLAIN : ordered.peek()}, true))
-            {
-                ordered.poll();
-            }
-            session.core.flush();
+            await(client.log().submitAsync(new byte[] {ordered.isEmpty() ? FaultyMachine.PLAIN : ordered.remove()}));
         }
         else if (load != Load.NONE)
         {
-            session.ask(
-                ++requests, new byte[1], load == Load.LOCAL_QUERIES ? Consistency.LOCAL : Consistency.LINEARIZABLE);
+            await(client.log()
+                .queryAsync(new byte[1], load == Load.LOCAL_QUERIES ? Consistency.LOCAL : Consistency.LINEARIZABLE));
         }
     }
 
-    @Override
-    public void onAnswer(final int client, final int number, final long sequence, final byte[] answer)
+    /** A request fails if its session ends during the network faults. The checks count only answers. */
+    private void await(final CompletableFuture<byte[]> request)
     {
-        answers++;
-        corruptAnswers += FaultyMachine.isCorrupt(answer) ? 1 : 0;
+        isWaiting = true;
+        final CompletableFuture<byte[]> unused = request.whenComplete((answer, failure) -> process.after(0, () ->
+        {
+            WholeClient.checkExpected(failure);
+            isWaiting = false;
+            answers += failure == null ? 1 : 0;
+            corruptAnswers += failure == null && FaultyMachine.isCorrupt(answer) ? 1 : 0;
+        }));
     }
 
     @Override
-    public void onNoAnswer(final int client, final int number, final RuntimeException reason)
+    public boolean isAtEnd()
     {
-        // The session has ended during the network faults. The checks count only answers.
+        return false;
+    }
+
+    @Override
+    public String describe()
+    {
+        return "the prober" + client.describe();
     }
 }

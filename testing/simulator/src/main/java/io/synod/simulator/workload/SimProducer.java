@@ -22,7 +22,6 @@ import io.synod.simulator.check.Violation;
 import io.synod.simulator.cluster.SimClients;
 import io.synod.simulator.cluster.SimLink;
 import io.synod.simulator.cluster.SimPolled;
-import io.synod.simulator.cluster.SimSession;
 import io.synod.simulator.plan.SimRandom;
 
 /**
@@ -104,7 +103,7 @@ public final class SimProducer extends SimPolled implements AckHandler
         {
             return;
         }
-        core.onTime(nowNs, this, SimSession.NO_QUERIES);
+        core.onTime(nowNs, this, ClientCore.NO_QUERIES);
         final long lastBefore = producer == null ? 0 : producer.lastNumber();
         links.pollReplies();
         Violation.check(producer == null || producer.lastNumber() >= lastBefore, "I22",

@@ -19,7 +19,6 @@ import io.synod.simulator.check.ConditionChecker;
 import io.synod.simulator.check.Violation;
 import io.synod.simulator.cluster.SimClients;
 import io.synod.simulator.cluster.SimPolled;
-import io.synod.simulator.cluster.SimSession;
 import io.synod.simulator.plan.SimRandom;
 import io.synod.support.AppendPart;
 
@@ -66,7 +65,7 @@ public final class SimPublisher extends SimPolled implements AckHandler
     @Override
     public void poll(final long nowNs)
     {
-        core.onTime(nowNs, this, SimSession.NO_QUERIES);
+        core.onTime(nowNs, this, ClientCore.NO_QUERIES);
         links.pollReplies();
         core.work();
         for (int left = random.between(0, 3); left > 0 && !isDone && pending.size() < window; left--)

@@ -1,0 +1,223 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator.workload;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+import org.agrona.LangUtil;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.ForwardingLog;
+import io.synod.Listener;
+import io.synod.OrderedLog;
+import io.synod.Start;
+import io.synod.Subscription;
+import io.synod.failure.Reason;
+import io.synod.simulator.check.Violation;
+import io.synod.simulator.cluster.SimApplication;
+import io.synod.simulator.cluster.SimClients;
+import io.synod.simulator.cluster.SimNode;
+import io.synod.simulator.cluster.WholeClient;
+import io.synod.simulator.environment.SimClock;
+import io.synod.simulator.plan.SimRandom;
+import io.synod.support.Causes;
+import io.synod.support.ListenerScheduler;
+
+/**
+ * An application that uses all of one production client at once: futures, an appender, two subscriptions that share a
+ * stream, and a named listener. When the faults have ended and it has read its own commands, it closes the client.
+ */
+public final class SimBus extends SimApplication
+{
+    private static final int MIN_COMMAND_LENGTH = 8;
+    private static final int FINAL_POLL_LIMIT = 32;
+    /** Keeps the numbers of these commands apart from those of other clients. */
+    private static final int FIRST_ID = 1 << 12;
+
+    private final int id;
+    /** Null for an application outside the cluster. */
+    private final SimNode node;
+    private final String name;
+    private SimFutures futures;
+    private SimAppender appender;
+    private final List<Subscription> subscriptions = new ArrayList<>();
+    private SimReader named;
+    private Listener listener;
+    /** The highest position that the named listener has reached in any process. */
+    private long reached = 1;
+    /** The sequence through which this process must read; -1 while it still has requests. */
+    private long end = -1;
+    private long commands;
+    private boolean mayHaveRival;
+    private boolean isClosed;
+
+    /** The client, with listeners that run in this process. */
+    private final class Log extends ForwardingLog implements ListenerScheduler
+    {
+        private Log()
+        {
+            super(client.log());
+        }
+
+        @Override
+        public long nanoTime()
+        {
+            return events.nowNs();
+        }
+
+        @Override
+        public void pollLater(final Runnable poll)
+        {
+            process.after(random.exponential(options.timing().heartbeatIntervalNs()), poll);
+        }
+
+        @Override
+        public <T> CompletableFuture<T> newFuture()
+        {
+            return new CompletableFuture<>();
+        }
+    }
+
+    /** An application with a node embeds that node's client. While it cannot, it runs outside the cluster. */
+    public SimBus(final SimClients clients, final int id, final SimNode node)
+    {
+        super(clients, new SimRandom(clients.options.seed(), "bus" + id));
+        this.id = id;
+        this.node = node;
+        name = "bus" + id;
+        start();
+    }
+
+    @Override
+    protected WholeClient newClient(final SimClock clock)
+    {
+        return mayEmbed() ? WholeClient.inside(node, random, process) : super.newClient(clock);
+    }
+
+    private boolean mayEmbed()
+    {
+        return node != null && node.lacksClient() && !isDone;
+    }
+
+    @Override
+    protected void onStart()
+    {
+        final OrderedLog log = new Log();
+        end = -1;
+        futures = new SimFutures(this);
+        appender = new SimAppender(this);
+        subscriptions.clear();
+        for (int i = 0; i < 2; i++)
+        {
+            final long from = Math.max(1, clients.order.commandCount() + 1 - random.between(0, 50));
+            subscriptions.add(log.subscribe(Start.sequence(from), new SimReader(clients.order, from)));
+        }
+        named = new SimReader(clients.order, 0);
+        listener = log.listen(name, Start.beginning(), named);
+    }
+
+    @Override
+    protected void poll()
+    {
+        if (client.isDead() || mayEmbed() || hasLostItsName())
+        {
+            crash();
+            return;
+        }
+        appender.poll();
+        subscriptions.forEach(subscription -> subscription.poll(isDone ? FINAL_POLL_LIMIT : random.between(1, 8)));
+        checkListener();
+        if (!isDone)
+        {
+            append();
+        }
+        else if (end < 0 && futures.isIdle() && appender.isIdle())
+        {
+            end = clients.order.commandCount();
+        }
+        else if (end >= 0 && listener.nextSequence() > end &&
+            subscriptions.stream().allMatch(subscription -> subscription.nextSequence() > end))
+        {
+            isClosed = true;
+            client.log().close();
+        }
+    }
+
+    private void append()
+    {
+        for (int i = random.pick(0, 0, 1, 1, 3); i > 0; i--)
+        {
+            final long command = (long)(FIRST_ID + id) << 32 | ++commands;
+            final byte[] bytes = new byte[random.between(MIN_COMMAND_LENGTH, options.limits().maxCommandLength())];
+            new UnsafeBuffer(bytes).putLong(0, command);
+            clients.checker.onOffered(command);
+            if (random.chance(0.5))
+            {
+                futures.append(command, bytes);
+            }
+            else
+            {
+                appender.append(command, bytes);
+            }
+        }
+    }
+
+    /** The request with which a crashed process took the name may arrive after that of its successor. */
+    private boolean hasLostItsName()
+    {
+        return mayHaveRival && listener.completion().isDone() && Causes.hasReason(listenerFailure(), Reason.REJECTED);
+    }
+
+    /** Null while the listener runs. */
+    private Throwable listenerFailure()
+    {
+        return listener.completion().handle((nothing, failure) -> failure).getNow(null);
+    }
+
+    private void checkListener()
+    {
+        if (listener.completion().isDone())
+        {
+            LangUtil.rethrowUnchecked(listenerFailure());
+        }
+        reached = Math.max(reached, named.expected());
+        final long saved = clients.order.positions().positionOf(name);
+        Violation.check(saved <= reached, "I15", "position {} was saved, but the listener is only at {}", saved,
+            reached);
+    }
+
+    @Override
+    protected void onCrash()
+    {
+        mayHaveRival |= named.expected() == 0;
+        reached = Math.max(reached, named.expected());
+    }
+
+    /** A restore loses what was read after the backup. */
+    @Override
+    public void restore()
+    {
+        crash();
+    }
+
+    @Override
+    public boolean isAtEnd()
+    {
+        return isClosed;
+    }
+
+    @Override
+    public boolean isSatisfied()
+    {
+        return isClosed;
+    }
+
+    @Override
+    public String describe()
+    {
+        return name + (futures.isIdle() ? "" : " has futures") + (appender.isIdle() ? "" : " has requests") +
+            " listens at " + listener.nextSequence() + " reads at " +
+            subscriptions.stream().map(Subscription::nextSequence).toList() + client.describe();
+    }
+}
