@@ -29,6 +29,7 @@ final class MemberDirectory
     private MemberAddresses members;
     private boolean isFollowing = true;
     private int epoch;
+    private String reportedAddresses = "";
     /** The formation id of the latest cluster that has replaced another; 0 if there has been no replacement. */
     private volatile long formation;
     private long firstFormation;
@@ -69,11 +70,13 @@ final class MemberDirectory
         members = configured;
     }
 
+    /** Just after a change, a member's status has the new epoch and the old addresses. It then reports again. */
     void onReported(final ClusterMembers reported)
     {
-        if (reported.epoch() > epoch)
+        if (reported.epoch() > epoch || reported.epoch() == epoch && !reported.addresses().equals(reportedAddresses))
         {
             epoch = reported.epoch();
+            reportedAddresses = reported.addresses();
             latest = reported;
             notBeforeNs = clock.nanoTime();
         }

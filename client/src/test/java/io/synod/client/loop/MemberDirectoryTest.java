@@ -40,6 +40,16 @@ final class MemberDirectoryTest
         assertFalse(directory.isCheckDue());
     }
 
+    @Test
+    void addressesThatFollowTheirEpochAreUsed()
+    {
+        directory.onReported(at(7, "0=10.0.0.1:9000"));
+        directory.onReported(at(7, MOVED));
+        assertFollows(FIRST, MOVED);
+        directory.onReported(at(7, MOVED));
+        assertFalse(directory.isCheckDue());
+    }
+
     /** Its epochs begin at 1. Members report the membership before the formation id. */
     @Test
     void membersOfARestoredClusterAreFollowed()
