@@ -98,6 +98,12 @@ public final class SimClients
         all.add(client);
     }
 
+    /** Keeps applications from releasing commands for truncation. */
+    public void releaseNothing()
+    {
+        releases.finish();
+    }
+
     void restore()
     {
         checker.restore();

@@ -95,7 +95,7 @@ public final class SimCluster
         if (nodes.hasNamedLogs)
         {
             // Applications cannot release the commands of a named log for truncation.
-            clients.releases.finish();
+            clients.releaseNothing();
         }
     }
 

@@ -208,6 +208,7 @@ public record SimOptions(
         final long keepAliveNs = clients.sessionTimeoutNs() / 6;
         final long heartbeatNs = timing.heartbeatIntervalNs();
         final long retryNs = timing.leaderTimeoutNs() / 2;
+        // A client sees the acknowledgement of its own member only at its next poll.
         return new ClientTimes(heartbeatNs / 2, keepAliveNs, 2 * keepAliveNs + 4 * heartbeatNs, retryNs,
             retryNs / 2 + 2 * clients.pauseNs());
     }

@@ -40,6 +40,7 @@ public final class ClientsRun
                 disks.snapshotInterval(), Long.MAX_VALUE));
         return SimRun.run(options, number -> true, lines, cluster ->
         {
+            cluster.clients.releaseNothing();
             cluster.clients.add(new SimBus(cluster.clients, 0, null));
             final SimNode node = cluster.nodes.all.get(Math.floorMod(seed, options.memberCount()));
             cluster.clients.add(new SimBus(cluster.clients, 1, node));
