@@ -73,36 +73,39 @@ final class Connection
         this.refusal = refusal;
     }
 
-    /** Sends the member's status, preceded by the parts that need separate messages. */
+    /**
+     * Sends the member's status, preceded by the parts that need separate messages. If back pressure stops a part, the
+     * client must ask again: it would take the missing part for an absent alarm or a disabled feature.
+     */
     void sendStatus(final long nonce, final MemberStatus status)
     {
-        if (!status.members.isEmpty() && status.members.length() <= MemberStatus.MAX_LIST_LENGTH)
+        if (sendMembers(nonce, status) && sendParts(nonce, status))
         {
-            if (status.voters != MemberSet.EMPTY)
-            {
-                answers.sendClusterMembers(
-                    new ClusterMembers(status.epoch, status.voters, status.learners(), status.members));
-            }
-            answers.sendMemberList(nonce, status.members);
+            answers.sendStatus(nonce, status);
         }
-        if (status.log != null)
+    }
+
+    private boolean sendMembers(final long nonce, final MemberStatus status)
+    {
+        if (status.members.isEmpty() || status.members.length() > MemberStatus.MAX_LIST_LENGTH)
         {
-            answers.sendLogStatus(nonce, status.log);
+            return true;
         }
-        if (status.keys != null)
-        {
-            answers.sendKeyStatus(nonce, status.keys);
-        }
-        if (status.namedLogs != null)
-        {
-            answers.sendNamedLogsStatus(nonce, status.namedLogs);
-            answers.sendPlacementStatus(nonce, status.placement);
-        }
-        status.versions.forEach(version -> answers.sendVersionStatus(
-            nonce, version, status.versionDetails().getOrDefault(version, VersionDetails.NONE)));
-        status.links.forEach(link -> answers.sendLinkStatus(nonce, link));
-        status.alarms.forEach(alarm -> answers.sendAlarm(nonce, alarm));
-        answers.sendStatus(nonce, status);
+        final boolean isSent = status.voters == MemberSet.EMPTY || answers.sendClusterMembers(
+            new ClusterMembers(status.epoch, status.voters, status.learners(), status.members));
+        return isSent && answers.sendMemberList(nonce, status.members);
+    }
+
+    private boolean sendParts(final long nonce, final MemberStatus status)
+    {
+        return (status.log == null || answers.sendLogStatus(nonce, status.log)) &&
+            (status.keys == null || answers.sendKeyStatus(nonce, status.keys)) &&
+            (status.namedLogs == null || answers.sendNamedLogsStatus(nonce, status.namedLogs) &&
+            answers.sendPlacementStatus(nonce, status.placement)) &&
+            status.versions.stream().allMatch(version -> answers.sendVersionStatus(
+                nonce, version, status.versionDetails().getOrDefault(version, VersionDetails.NONE))) &&
+            status.links.stream().allMatch(link -> answers.sendLinkStatus(nonce, link)) &&
+            status.alarms.stream().allMatch(alarm -> answers.sendAlarm(nonce, alarm));
     }
 
     /**

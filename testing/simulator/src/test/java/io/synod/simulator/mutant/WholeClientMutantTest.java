@@ -58,7 +58,11 @@ final class WholeClientMutantTest
         Mutant.of("A client keeps the first addresses that it hears for an epoch", "V2",
             "client/loop/MemberDirectory.java",
             "reported.epoch() == epoch &&",
-            "reported.epoch() < 0 &&"));
+            "reported.epoch() < 0 &&"),
+        Mutant.of("A status is sent without a part that met back pressure", "C5",
+            "server/Connection.java",
+            "sendMembers(nonce, status) && sendParts(nonce, status))",
+            "sendMembers(nonce, status) & sendParts(nonce, status) || true)"));
 
     @Test
     void seedsFindNothingAndRepeatExactly()
