@@ -65,8 +65,10 @@ public final class ClientBuilder
     /**
      * Makes the application's thread do the client's network work, which saves two thread switches per request. The
      * client then works only during the polls of its appenders, queriers and subscriptions, and while one of its
-     * methods blocks. So poll at least ten times a second, or the members drop the client. A derived future completes
-     * only if some thread keeps polling.
+     * methods blocks. So poll at least ten times a second, or the members drop the client.
+     * <p>
+     * Futures complete without polls: while one is outstanding, and for up to a second afterward, the client uses its
+     * I/O thread after all. So does a lookup, such as that of a named log.
      */
     public ClientBuilder withoutIoThread()
     {

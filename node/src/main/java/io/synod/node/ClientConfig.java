@@ -6,8 +6,8 @@ import java.util.Properties;
 import io.synod.annotation.Internal;
 import io.synod.client.ClientTimes;
 import io.synod.client.aeron.AeronTransport;
+import io.synod.client.aeron.CallerHost;
 import io.synod.client.aeron.LoopThread;
-import io.synod.client.loop.CallerHost;
 import io.synod.client.loop.ClientLoop;
 import io.synod.client.loop.LoopEnvironment;
 import io.synod.options.OptionValues;
@@ -97,7 +97,7 @@ public record ClientConfig(
     {
         final AeronTransport aeron = new AeronTransport(transport, responseHost);
         return new ClientLoop(LoopEnvironment.system(() -> null), aeron, members, clientIdentity(), times,
-            loop -> ioThread ? new LoopThread(loop, aeron::sockets) : new CallerHost(loop));
+            loop -> ioThread ? new LoopThread(loop, aeron::sockets) : new CallerHost(loop, aeron::sockets));
     }
 
     /** Creates a loop that runs on its callers, and keeps to these members. The caller must close it. */

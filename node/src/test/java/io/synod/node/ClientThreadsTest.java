@@ -58,18 +58,37 @@ final class ClientThreadsTest
     }
 
     @Test
-    void withoutAnIoThreadTheApplicationsCallsDoAllWork() throws Exception
+    void withoutAnIoThreadHandlesAndFuturesWork() throws Exception
     {
         try (Bus bus = new Bus(directory, null, setup -> setup.with(NodeOptions.NAMED_LOGS, true)))
         {
             Bus.get(bus.node.logs().create("orders", LogOptions.defaults()));
-            final Set<Thread> before = ioThreads();
             try (SynodClient client = SynodClient.builder(bus.cluster.members()).withoutIoThread().connect())
             {
                 useHandlesAndFutures(client);
                 useHandlesAndFutures(client.log("orders"));
                 assertTrue(client.admin().leader(Bus.LONG).isPresent());
-                assertTrue(before.containsAll(ioThreads()));
+            }
+        }
+    }
+
+    @Test
+    void withoutAnIoThreadFuturesCompleteAlthoughNobodyPolls() throws Exception
+    {
+        final Set<Thread> before = ioThreads();
+        try (Bus bus = new Bus(directory);
+            SynodClient client = SynodClient.builder(bus.cluster.members()).withoutIoThread().connect();
+            Appender appender = client.newAppender())
+        {
+            for (int round = 1; round <= 2; round++)
+            {
+                TestCluster.append(appender, 1, 10, TestCluster.NOBODY);
+                assertTrue(before.containsAll(ioThreads()), "an appender needs no thread");
+
+                final CompletableFuture<Long> derived = client.append(new byte[1]).thenApply(sequence -> -sequence);
+                assertEquals(-11L * round, Bus.get(derived));
+                assertEquals(Long.toString(11L * round + 1), Bus.get(client.endSequence().thenApply(Object::toString)));
+                TestCluster.await("the thread has ended", () -> before.containsAll(ioThreads()));
             }
         }
     }

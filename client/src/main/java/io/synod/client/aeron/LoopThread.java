@@ -15,7 +15,7 @@ import io.synod.transport.aeron.NapIdleStrategy;
 import io.synod.transport.aeron.Sleeper;
 
 /** Runs a loop on a daemon thread. The thread starts with the first task, and exits when the loop is idle. */
-public final class LoopThread implements LoopHost
+public sealed class LoopThread implements LoopHost permits CallerHost
 {
     public static final String NAME = "synod-client";
 
@@ -26,10 +26,12 @@ public final class LoopThread implements LoopHost
     /** The longest sleep without requests. The thread may run the media driver, whose heartbeats are 100 ms apart. */
     private static final long REST_NS = 50_000_000L;
 
-    private final ClientLoop loop;
+    final ClientLoop loop;
+    /** Whether the thread is running, or a caller of {@link CallerHost} is taking a step. */
+    final AtomicBoolean isOwned = new AtomicBoolean();
+
     private final Supplier<Sleeper> sleepers;
     private final Sleeper plain = new Sleeper();
-    private final AtomicBoolean isRunning = new AtomicBoolean();
     private volatile Sleeper sleeper = plain;
 
     /** Starts no thread yet. {@code sleepers} returns the sleeper that arriving frames wake, or null. */
@@ -42,7 +44,7 @@ public final class LoopThread implements LoopHost
     @Override
     public void wake()
     {
-        start();
+        startIfNeeded();
         sleeper.wake();
     }
 
@@ -50,13 +52,24 @@ public final class LoopThread implements LoopHost
     @Override
     public void park(final long maxNs)
     {
-        start();
+        startIfNeeded();
         LoopHost.super.park(maxNs);
     }
 
-    private void start()
+    boolean isNeeded()
     {
-        if (isRunning.get() || loop.isIdle() || !isRunning.compareAndSet(false, true))
+        return !loop.isIdle();
+    }
+
+    /** Runs on the thread. */
+    void afterStep()
+    {
+        // Only a host that lends the loop to its callers has more to do.
+    }
+
+    final void startIfNeeded()
+    {
+        if (isOwned.get() || !isNeeded() || !isOwned.compareAndSet(false, true))
         {
             return;
         }
@@ -66,7 +79,7 @@ public final class LoopThread implements LoopHost
         }
         catch (final OutOfMemoryError ex)
         {
-            isRunning.set(false);
+            isOwned.set(false);
             throw ex;
         }
     }
@@ -79,7 +92,8 @@ public final class LoopThread implements LoopHost
             try
             {
                 final int workCount = loop.doWork();
-                if (workCount == 0 && loop.isIdle() && tryExit())
+                afterStep();
+                if (!isNeeded() && tryExit())
                 {
                     return;
                 }
@@ -103,9 +117,10 @@ public final class LoopThread implements LoopHost
 
     private boolean tryExit()
     {
-        isRunning.set(false);
+        sleeper.cancel();
+        isOwned.set(false);
         // A signal that came before the line above has not started another thread.
-        return loop.isIdle() || !isRunning.compareAndSet(false, true);
+        return !isNeeded() || !isOwned.compareAndSet(false, true);
     }
 
     /** Returns the idle strategy for the current sleeper, which changes when the channels open or close. */

@@ -15,7 +15,6 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 import io.synod.client.loop.WaitCause;
-import io.synod.handle.Interrupts;
 import io.synod.spi.CommandTracker;
 import io.synod.support.Causes;
 import io.synod.support.Uncaught;
@@ -57,12 +56,6 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
         default void park(final long maxNs)
         {
             LockSupport.parkNanos(this, maxNs);
-        }
-
-        /** Whether the outcome may arrive only during {@link #park}, so that no thread may wait in another way. */
-        default boolean runsOnCallers()
-        {
-            return false;
         }
 
         /** Ends the {@link #park} of a thread whose outcome has arrived. */
@@ -257,33 +250,25 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
     /**
      * Lets the first thread wait without allocating, until the state changes, it is interrupted, or the time is up.
      * Returns the time that is left. A fork-join pool must know that its thread blocks, so that one waits as usual.
-     * If callers run the loop, every thread waits here.
      */
     private long waitAlone(final long timeoutNs)
     {
         final Thread self = Thread.currentThread();
         runContinuation();
-        final boolean isFirst =
-            state == null && !ForkJoinTask.inForkJoinPool() && STATE.compareAndSet(this, null, self);
-        if (!isFirst && !needsSteps())
+        if (state != null || ForkJoinTask.inForkJoinPool() || !STATE.compareAndSet(this, null, self))
         {
             return timeoutNs;
         }
         final long startNs = System.nanoTime();
         long leftNs = timeoutNs;
         runContinuation();
-        while ((state instanceof Thread || needsSteps()) && !self.isInterrupted() && leftNs > 0)
+        while (state instanceof Thread && !self.isInterrupted() && leftNs > 0)
         {
             owner.park(timeoutNs == Long.MAX_VALUE ? timeoutNs : leftNs);
             runContinuation();
             leftNs = timeoutNs - (System.nanoTime() - startNs);
         }
         return leftNs;
-    }
-
-    private boolean needsSteps()
-    {
-        return !isDone() && owner.runsOnCallers();
     }
 
     /** The result, if it was set without an {@link Awaited}; otherwise null. */
@@ -436,20 +421,13 @@ final class AppendFuture<T> extends ExplainedFuture<T> implements CommandTracker
     {
         attention.onHandled();
         owner.onWaiting(1);
-        boolean wasInterrupted = false;
         try
         {
             waitAlone(Long.MAX_VALUE);
-            while (needsSteps())
-            {
-                wasInterrupted |= Thread.interrupted();
-                waitAlone(Long.MAX_VALUE);
-            }
             return awaitResult();
         }
         finally
         {
-            Interrupts.restore(wasInterrupted);
             owner.onWaiting(-1);
         }
     }

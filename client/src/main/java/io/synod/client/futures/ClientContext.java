@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 import io.synod.client.loop.ClientLoop;
 
@@ -23,6 +24,7 @@ final class ClientContext implements AppendFuture.Owner
     private final AtomicInteger waitingCallbacks = new AtomicInteger();
     /** The clients that have a request or a connection. No others are kept, so a dropped log leaks no memory. */
     private final Set<FutureClient> active = ConcurrentHashMap.newKeySet();
+    private final BooleanSupplier hasFutures = this::hasFutures;
     private volatile boolean isEnded;
     private volatile Throwable fault;
     /** The sum of the clients' request buffers. Only for the loop. */
@@ -47,6 +49,17 @@ final class ClientContext implements AppendFuture.Owner
     void remove(final FutureClient client)
     {
         active.remove(client);
+    }
+
+    /** Call this after adding a request. Its future must complete, although the application may never poll. */
+    void keepLoopRunning()
+    {
+        loop.host().runWhile(hasFutures);
+    }
+
+    private boolean hasFutures()
+    {
+        return wakeUps.hasDeferred() || active.stream().anyMatch(FutureClient::hasRequests);
     }
 
     List<FutureClient> active()
@@ -92,12 +105,6 @@ final class ClientContext implements AppendFuture.Owner
     public void park(final long maxNs)
     {
         loop.host().park(maxNs);
-    }
-
-    @Override
-    public boolean runsOnCallers()
-    {
-        return loop.host().runsOnCallers();
     }
 
     @Override

@@ -65,6 +65,7 @@ public final class FutureClient extends LoopTask
     {
         list();
         signal();
+        context.keepLoopRunning();
     }
 
     private void list()
@@ -220,7 +221,7 @@ public final class FutureClient extends LoopTask
         bufferLength = length;
     }
 
-    private boolean hasRequests()
+    boolean hasRequests()
     {
         return !(commands.isResting() && queries.isResting() && adminCalls.isResting());
     }

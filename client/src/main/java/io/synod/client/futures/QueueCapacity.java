@@ -98,10 +98,6 @@ final class QueueCapacity implements AppendFuture.Owner
             requests.overdraw(bytes);
             permits.overdraw();
         }
-        else if (runsOnCallers() && !context.callbacks.isInside())
-        {
-            stepUntilAcquired(length);
-        }
         else if (context.callbacks.isInside())
         {
             awaitBytesInCallback(bytes);
@@ -111,18 +107,6 @@ final class QueueCapacity implements AppendFuture.Owner
         else
         {
             awaitPermitAndBytes(bytes);
-        }
-    }
-
-    private void stepUntilAcquired(final int length) throws InterruptedException
-    {
-        while (!tryAcquire(length))
-        {
-            if (Thread.interrupted())
-            {
-                throw new InterruptedException();
-            }
-            park(Long.MAX_VALUE);
         }
     }
 
@@ -202,12 +186,6 @@ final class QueueCapacity implements AppendFuture.Owner
     public void park(final long maxNs)
     {
         context.park(maxNs);
-    }
-
-    @Override
-    public boolean runsOnCallers()
-    {
-        return context.runsOnCallers();
     }
 
     @Override

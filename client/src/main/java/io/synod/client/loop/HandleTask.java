@@ -79,11 +79,7 @@ public abstract class HandleTask extends LoopTask
     final long beginWait()
     {
         waiter = Thread.currentThread();
-        if (isClosing || hasFailed())
-        {
-            return 0;
-        }
-        return loop.host().runsOnCallers() ? CallerHost.MAX_PARK_NS : Long.MAX_VALUE;
+        return isClosing || hasFailed() ? 0 : loop.host().maxParkNs();
     }
 
     final void endWait()

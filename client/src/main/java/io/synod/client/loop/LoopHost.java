@@ -2,6 +2,7 @@
 package io.synod.client.loop;
 
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /** Runs a {@link ClientLoop}. Any thread may call these methods. */
 public interface LoopHost
@@ -28,9 +29,15 @@ public interface LoopHost
         }
     }
 
-    /** Whether the loop runs only during {@link #poll} and {@link #park}. */
-    default boolean runsOnCallers()
+    /** The longest time for which a thread that waits for a subscription may sleep between its polls. */
+    default long maxParkNs()
     {
-        return false;
+        return Long.MAX_VALUE;
+    }
+
+    /** Makes the loop run, even if nobody polls, for as long as a condition holds. The loop's thread tests it. */
+    default void runWhile(final BooleanSupplier condition)
+    {
+        // Most hosts run the loop in any case.
     }
 }

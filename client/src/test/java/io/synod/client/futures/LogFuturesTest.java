@@ -8,7 +8,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.Timeout;
 
 import io.synod.SynodException;
 import io.synod.client.Members;
+import io.synod.client.aeron.CallerHost;
 import io.synod.client.loop.ClientLoop;
 import io.synod.client.loop.FakeTransport;
 import io.synod.client.loop.RemoteClient;
@@ -44,6 +44,16 @@ final class LogFuturesTest
     }
 
     private LogFutures newFutures(final Callbacks callbacks)
+    {
+        return newFutures(loop, callbacks);
+    }
+
+    private LogFutures newFuturesWithoutIoThread()
+    {
+        return newFutures(transport.newLoop(owned -> new CallerHost(owned, () -> null)), Callbacks.onThreads());
+    }
+
+    private static LogFutures newFutures(final ClientLoop loop, final Callbacks callbacks)
     {
         return new LogFutures(
             loop, callbacks, task -> new RemoteClient(loop.connect(task, null), Members.NOBODY, 1), () -> {});
@@ -147,22 +157,21 @@ final class LogFuturesTest
     }
 
     @Test
-    void aCallerRunsTheLoopAfterItsFirstWaitHasTimedOut()
+    void withoutAnIoThreadADerivedFutureCompletes()
     {
-        try (LogFutures futures = newFutures())
+        try (LogFutures futures = newFuturesWithoutIoThread())
         {
-            final CompletableFuture<Long> future = appendWithoutChannels(futures);
-            assertThrows(TimeoutException.class, () -> future.get(0, TimeUnit.SECONDS));
+            final CompletableFuture<Long> future = appendWithoutChannels(futures).thenApply(Math::negateExact);
 
             assertThrows(ExecutionException.class, () -> future.get(10, TimeUnit.SECONDS));
         }
     }
 
     @Test
-    void aCallerInAForkJoinPoolRunsTheLoop() throws Exception
+    void withoutAnIoThreadAForkJoinPoolCanWait() throws Exception
     {
         final ForkJoinPool pool = new ForkJoinPool(1);
-        try (LogFutures futures = newFutures())
+        try (LogFutures futures = newFuturesWithoutIoThread())
         {
             final CompletableFuture<Long> future = appendWithoutChannels(futures);
 
@@ -177,9 +186,9 @@ final class LogFuturesTest
 
     @Test
     @Timeout(value = 10, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void anInterruptedCallerOfJoinRunsTheLoop()
+    void withoutAnIoThreadAnInterruptedCallerCanJoin()
     {
-        try (LogFutures futures = newFutures())
+        try (LogFutures futures = newFuturesWithoutIoThread())
         {
             final CompletableFuture<Long> future = appendWithoutChannels(futures);
             Thread.currentThread().interrupt();

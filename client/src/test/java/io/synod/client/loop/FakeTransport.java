@@ -31,7 +31,27 @@ public final class FakeTransport implements ClientTransport, MemberChannels
     /** Returns a loop that runs in its callers' polls and waits, at the time {@link #nowNs}. */
     public ClientLoop newLoop()
     {
-        return newLoop(CallerHost::new);
+        return newLoop(loop -> new LoopHost()
+        {
+            @Override
+            public void wake()
+            {
+                // The next poll finds the work.
+            }
+
+            @Override
+            public synchronized int poll()
+            {
+                return loop.doWork();
+            }
+
+            @Override
+            public void park(final long maxNs)
+            {
+                poll();
+                LoopHost.super.park(Math.min(maxNs, 100_000L));
+            }
+        });
     }
 
     public ClientLoop newLoop(final Function<ClientLoop, LoopHost> host)
