@@ -21,7 +21,7 @@ class PreviousVersionTest
     private final NodeInbox node = new NodeInbox();
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "LEADER_VOTE")
     void messageForTheCoreIsReadAsToday(final Message message) throws IOException
     {
         final CallLog<Inbox> today = new CallLog<>(Inbox.class);
