@@ -5,12 +5,12 @@ import java.util.concurrent.CompletableFuture;
 
 import org.agrona.CloseHelper;
 
-import io.synod.client.aeron.AeronChannels;
 import io.synod.client.loop.ClientTransport;
-import io.synod.client.loop.MemberChannels;
 import io.synod.member.config.MemberConfig;
+import io.synod.transport.aeron.ClientChannels;
 import io.synod.transport.aeron.ClientIngress;
 import io.synod.transport.aeron.MemberAddresses;
+import io.synod.transport.aeron.MemberChannels;
 import io.synod.transport.aeron.PeerChannels;
 import io.synod.transport.aeron.TransportConfig;
 import io.synod.transport.aeron.TransportDriver;
@@ -42,13 +42,13 @@ record AeronTransport(TransportDriver driver, PeerChannels peers, ClientIngress 
             @Override
             public CompletableFuture<MemberChannels> open(final MemberAddresses members)
             {
-                return CompletableFuture.completedFuture(new AeronChannels(clients.openOwnClient(members), driver));
+                return CompletableFuture.completedFuture(clients.openOwnClient(members));
             }
 
             @Override
             public int maxCommandLength()
             {
-                return AeronChannels.maxCommandLength(config);
+                return ClientChannels.maxCommandLength(config);
             }
         };
     }

@@ -57,7 +57,7 @@ final class ClientErrorsTest
                 TestCluster.await("sent", () ->
                 {
                     driver.doWork();
-                    channels.advance();
+                    channels.work();
                     channels.pollReplies((buffer, offset, length) -> complaints.clear(), 1);
                     return client.sendConnect(1000, 1001, channel);
                 });

@@ -7,7 +7,6 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentTerminationException;
 
 import io.synod.client.loop.ClientTransport;
-import io.synod.client.loop.MemberChannels;
 import io.synod.client.loop.TransportStoppedException;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.MemberSet;
@@ -17,6 +16,7 @@ import io.synod.transport.aeron.ClientChannels;
 import io.synod.transport.aeron.DriverMode;
 import io.synod.transport.aeron.FrameHandler;
 import io.synod.transport.aeron.MemberAddresses;
+import io.synod.transport.aeron.MemberChannels;
 import io.synod.transport.aeron.Sleeper;
 import io.synod.transport.aeron.TransportConfig;
 import io.synod.transport.aeron.TransportDriver;
@@ -49,7 +49,7 @@ public final class AeronTransport implements ClientTransport
     @Override
     public int maxCommandLength()
     {
-        return AeronChannels.maxCommandLength(config);
+        return ClientChannels.maxCommandLength(config);
     }
 
     @Override
@@ -62,6 +62,13 @@ public final class AeronTransport implements ClientTransport
     public CompletableFuture<MemberChannels> reopen(final MemberAddresses members)
     {
         return CompletableFuture.supplyAsync(() -> relaunch(members), AeronTransport::runAside);
+    }
+
+    @Override
+    public CompletableFuture<Void> close(final MemberChannels channels)
+    {
+        sockets = null;
+        return CompletableFuture.runAsync(channels::close, AeronTransport::runAside);
     }
 
     private static void runAside(final Runnable task)
@@ -108,8 +115,7 @@ public final class AeronTransport implements ClientTransport
         });
         try
         {
-            final MemberChannels channels = new Channels(
-                driver, new ClientChannels(driver, config, members, address.onOpen(members)), members.members());
+            final MemberChannels channels = new Channels(driver, members);
             isMoving = false;
             return channels;
         }
@@ -121,17 +127,17 @@ public final class AeronTransport implements ClientTransport
     }
 
     /** Channels with their own Aeron client. */
-    private final class Channels extends AeronChannels
+    private final class Channels extends ClientChannels
     {
         private final TransportDriver driver;
         private final long members;
         private boolean hasReplies;
 
-        private Channels(final TransportDriver driver, final ClientChannels channels, final long members)
+        private Channels(final TransportDriver driver, final MemberAddresses addresses)
         {
-            super(channels, driver);
+            super(driver, config, addresses, address.onOpen(addresses));
             this.driver = driver;
-            this.members = members;
+            members = addresses.members();
         }
 
         @Override
@@ -170,11 +176,9 @@ public final class AeronTransport implements ClientTransport
         }
 
         @Override
-        public CompletableFuture<Void> close()
+        public void close()
         {
-            sockets = null;
-            return CompletableFuture.runAsync(
-                () -> CloseHelper.closeAll(super::close, driver), AeronTransport::runAside);
+            CloseHelper.closeAll(super::close, driver);
         }
     }
 }

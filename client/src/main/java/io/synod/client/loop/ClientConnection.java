@@ -6,6 +6,7 @@ import org.agrona.DirectBuffer;
 
 import io.synod.client.MemberLinks;
 import io.synod.protocol.MemberSet;
+import io.synod.transport.aeron.CommandChannel;
 import io.synod.transport.aeron.ControlledFrameHandler;
 import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.client.ClientIdentity;

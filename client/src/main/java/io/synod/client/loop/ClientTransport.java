@@ -4,6 +4,7 @@ package io.synod.client.loop;
 import java.util.concurrent.CompletableFuture;
 
 import io.synod.transport.aeron.MemberAddresses;
+import io.synod.transport.aeron.MemberChannels;
 
 /** Opens a client's channels to the members. Only the loop opens them, and no method may block. */
 public interface ClientTransport
@@ -19,6 +20,13 @@ public interface ClientTransport
     default CompletableFuture<MemberChannels> reopen(final MemberAddresses members)
     {
         return open(members);
+    }
+
+    /** Begins to close channels that this transport has opened. */
+    default CompletableFuture<Void> close(final MemberChannels channels)
+    {
+        channels.close();
+        return CompletableFuture.completedFuture(null);
     }
 
     /** The longest command that fits into a frame, in bytes. Any thread may call this. */

@@ -4,6 +4,7 @@ package io.synod.client.loop;
 import io.synod.client.MemberLinks;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
+import io.synod.transport.aeron.CommandChannel;
 import io.synod.transport.client.ClientIdentity;
 import io.synod.transport.client.ClientVersions;
 import io.synod.transport.client.ClusterMembers;

@@ -12,8 +12,10 @@ import java.util.function.IntFunction;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 import io.synod.support.Causes;
+import io.synod.transport.aeron.CommandChannel;
 import io.synod.transport.aeron.FrameHandler;
 import io.synod.transport.aeron.MemberAddresses;
+import io.synod.transport.aeron.MemberChannels;
 import io.synod.transport.client.LinkSink;
 
 /**
@@ -148,12 +150,12 @@ final class OpenChannels
         wasLost = false;
         if (opening != null)
         {
-            final Future<?> unused = opening.thenAccept(late -> Optional.ofNullable(late).map(MemberChannels::close));
+            final Future<?> unused = opening.thenAccept(late -> Optional.ofNullable(late).map(transport::close));
             opening = null;
         }
         if (open != null)
         {
-            closing = CompletableFuture.completedFuture(open).thenCompose(MemberChannels::close);
+            closing = CompletableFuture.completedFuture(open).thenCompose(transport::close);
             channels = null;
             final Future<?> unused = closing.whenComplete((closed, thrown) -> wake.run());
         }

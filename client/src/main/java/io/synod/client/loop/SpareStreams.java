@@ -7,6 +7,8 @@ import java.util.concurrent.TimeUnit;
 
 import org.agrona.CloseHelper;
 
+import io.synod.transport.aeron.CommandChannel;
+
 /**
  * The dedicated command streams of subscriptions that have just closed, which new subscriptions reuse. Aeron frees a
  * stream's megabytes only seconds after it has closed. Without reuse, the shared memory of the client and the members

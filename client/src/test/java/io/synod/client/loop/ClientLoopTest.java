@@ -11,6 +11,7 @@ import org.agrona.LangUtil;
 import org.junit.jupiter.api.Test;
 
 import io.synod.client.ClientCore;
+import io.synod.transport.aeron.CommandChannel;
 import io.synod.transport.aeron.ControlledFrameHandler;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;

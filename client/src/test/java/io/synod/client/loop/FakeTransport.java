@@ -7,8 +7,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.synod.client.ClientTimes;
+import io.synod.transport.aeron.CommandChannel;
 import io.synod.transport.aeron.FrameHandler;
 import io.synod.transport.aeron.MemberAddresses;
+import io.synod.transport.aeron.MemberChannels;
 import io.synod.transport.client.ClientIdentity;
 import io.synod.transport.client.LinkSink;
 
@@ -146,9 +148,8 @@ public final class FakeTransport implements ClientTransport, MemberChannels
     }
 
     @Override
-    public CompletableFuture<Void> close()
+    public void close()
     {
         closed++;
-        return CompletableFuture.completedFuture(null);
     }
 }

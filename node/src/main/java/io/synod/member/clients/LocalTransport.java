@@ -6,12 +6,12 @@ import java.util.concurrent.CompletableFuture;
 import org.agrona.DirectBuffer;
 
 import io.synod.client.loop.ClientTransport;
-import io.synod.client.loop.CommandChannel;
 import io.synod.client.loop.FrameQueue;
-import io.synod.client.loop.MemberChannels;
+import io.synod.transport.aeron.CommandChannel;
 import io.synod.transport.aeron.ControlledFrameHandler;
 import io.synod.transport.aeron.FrameHandler;
 import io.synod.transport.aeron.MemberAddresses;
+import io.synod.transport.aeron.MemberChannels;
 import io.synod.transport.client.CommandsAdapter;
 import io.synod.transport.client.LinkSink;
 
@@ -132,10 +132,10 @@ public final class LocalTransport implements ClientTransport
         }
 
         @Override
-        public CompletableFuture<Void> close()
+        public void close()
         {
             streams.removeReceiver(network.repliesStreamId());
-            return network.close();
+            network.close();
         }
     }
 

@@ -12,18 +12,16 @@ import io.aeron.logbuffer.Header;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 
-import io.synod.annotation.Internal;
 import io.synod.protocol.Ballot;
 import io.synod.transport.client.CommandsAdapter;
 import io.synod.transport.driver.StreamWatchers;
 
 /**
- * Counts what each member sends on a {@link CommandsStream}, before it forms whole messages. On a narrow link, one
+ * Counts what each member sends on a {@link CommandChannel}, before it forms whole messages. On a narrow link, one
  * message can take longer than the member timeout, and so can the retransmission of one datagram. Any thread may read
  * the counts.
  */
-@Internal
-public final class Arrivals
+final class Arrivals
 {
     /** Stands for a member whose first frame has not been polled yet. */
     private static final int UNKNOWN = Ballot.MAX_MEMBER_ID + 1;
@@ -60,7 +58,7 @@ public final class Arrivals
     }
 
     /** Sets an action for each new sender, and for each datagram if the media driver is in this process. */
-    public void runOnArrival(final Runnable newAction)
+    void runOnArrival(final Runnable newAction)
     {
         action = newAction;
     }
@@ -113,7 +111,7 @@ public final class Arrivals
     }
 
     /** The datagrams that may have come from a member, including heartbeats and those that follow a lost one. */
-    public long datagrams(final int memberId)
+    long datagrams(final int memberId)
     {
         return datagrams.getAcquire(memberId) + datagrams.getAcquire(UNKNOWN);
     }
@@ -122,7 +120,7 @@ public final class Arrivals
      * The bytes of a member's Commands messages, for any subscription on this stream. Datagrams that wait for a lost
      * one count too, and again when they are polled.
      */
-    public long commandBytes(final int memberId)
+    long commandBytes(final int memberId)
     {
         return commandBytes.getAcquire(memberId) + heldBytes.getAcquire(memberId) + heldBytes.getAcquire(UNKNOWN);
     }

@@ -14,6 +14,7 @@ import io.synod.protocol.Ballot;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.InvariantViolation;
 import io.synod.transport.client.LinkSink;
+import io.synod.transport.client.RequestEncoder;
 import io.synod.transport.driver.StreamIds;
 
 /**
@@ -25,7 +26,7 @@ import io.synod.transport.driver.StreamIds;
  * All methods must be called on the driver's thread.
  */
 @Internal
-public final class ClientChannels implements AutoCloseable
+public class ClientChannels implements MemberChannels
 {
     /**
      * The maximum length of the prompt stream's Aeron term buffers. It suffices for the longest query. Longer buffers
@@ -115,6 +116,12 @@ public final class ClientChannels implements AutoCloseable
         Arrays.stream(memberIds).forEach(id -> addStreams(addresses.address(id)));
     }
 
+    /** The longest command that fits into a frame, in bytes. */
+    public static int maxCommandLength(final TransportConfig config)
+    {
+        return TransportConfig.maxFrameLength(config.requestTermLength()) - RequestEncoder.APPEND_HEAD_LENGTH;
+    }
+
     private static String responseHostFor(
         final HostNames names, final MemberAddresses addresses, final String responseHost)
     {
@@ -173,17 +180,14 @@ public final class ClientChannels implements AutoCloseable
         return stream.current();
     }
 
-    /** Returns the sink for commands to a member. The member may be slow to read them. Always the same object. */
+    @Override
     public LinkSink link(final int memberId)
     {
         stream(memberId);
         return streams[memberId];
     }
 
-    /**
-     * Returns the sink for commands to named logs, so that they do not queue behind the main log's commands. The first
-     * call begins to open the stream, and must be made by the driver's thread.
-     */
+    @Override
     public LinkSink namedLink(final int memberId)
     {
         stream(memberId);
@@ -194,24 +198,24 @@ public final class ClientChannels implements AutoCloseable
         return namedStreams[memberId];
     }
 
-    /** Like {@link #maxWholeLength}, for an open {@link #namedLink}; 0 while it is not connected. */
+    @Override
     public int namedWholeLength(final int memberId)
     {
         final OutgoingStream stream = namedStreams[memberId].current();
         return stream.isConnected() && promptStreams[memberId].isConnected() ? stream.maxWholeLength() : 0;
     }
 
-    /** Returns the sink for other requests, so that they do not queue behind commands. Always the same object. */
+    @Override
     public LinkSink promptLink(final int memberId)
     {
         stream(memberId);
         return promptLinks[memberId];
     }
 
-    /** The length of the longest frame, head and body, that fits into one datagram; 0 while it is unknown. */
+    @Override
     public int maxWholeLength(final int memberId)
     {
-        return stream(memberId).maxWholeLength();
+        return isConnected(memberId) ? stream(memberId).maxWholeLength() : 0;
     }
 
     /** Whether both request streams to a member are connected; false after five seconds of silence. */
@@ -220,7 +224,7 @@ public final class ClientChannels implements AutoCloseable
         return stream(memberId).isConnected() && promptStreams[memberId].isConnected();
     }
 
-    /** The least time between keep-alives to a member; 0 unless the path to it or from it is congested. */
+    @Override
     public long quietNs(final int memberId)
     {
         stream(memberId);
@@ -237,6 +241,7 @@ public final class ClientChannels implements AutoCloseable
      * Returns the channel to which a member must send responses and subscription data, or null while it is unknown. It
      * changes if the member turns out to be unable to reach this client directly.
      */
+    @Override
     public String responseChannel(final int memberId)
     {
         stream(memberId);
@@ -255,7 +260,7 @@ public final class ClientChannels implements AutoCloseable
         return routes == null ? responseChannel : routes.path(memberId).channel(responseChannel);
     }
 
-    /** The id of the response stream, which is the same for all members. */
+    @Override
     public int repliesStreamId()
     {
         return repliesStreamId;
@@ -265,16 +270,18 @@ public final class ClientChannels implements AutoCloseable
      * Begins to open a stream for the commands that members send to one subscriber. Each subscriber has a separate
      * stream, so that a slow one delays no other. The stream must be closed before these channels.
      */
-    public CommandsStream openCommands()
+    @Override
+    public CommandChannel openCommands()
     {
         lastStreamId = StreamIds.clientsStreamId(lastStreamId + 1);
         final Arrivals arrivals = new Arrivals(aeron.context().aeronDirectory(), lastStreamId);
-        return new CommandsStream(lastStreamId, arrivals, new FrameSubscriptions(channels, channel ->
+        return new CommandsStream(driver, lastStreamId, arrivals, new FrameSubscriptions(channels, channel ->
             FrameSubscription.begin(aeron, channel, lastStreamId, responseOption(), arrivals).oldestFirst()));
     }
 
-    /** Continues to connect to members. Call this in each duty cycle. */
-    public void advance()
+    /** Continues to connect to members. It does not run the driver. */
+    @Override
+    public int work()
     {
         for (final int id : memberIds)
         {
@@ -290,9 +297,10 @@ public final class ClientChannels implements AutoCloseable
                 routes.path(id).advance(prompt.isConnected(), prompt.count(SendResult.SENT) > 0, System.nanoTime());
             }
         }
+        return 0;
     }
 
-    /** Passes received responses to a handler, and returns the number of fragments read. */
+    @Override
     public int pollReplies(final FrameHandler handler, final int fragmentLimit)
     {
         return answers.pollAll(handler, fragmentLimit);

@@ -163,7 +163,7 @@ public final class ClientIngress implements ClientStreams, AutoCloseable
     }
 
     /**
-     * As {@link #openResponse}, for a {@link CommandsStream}. Its Aeron term buffers are enlarged while they limit the
+     * As {@link #openResponse}, for a {@link CommandChannel}. Its Aeron term buffers are enlarged while they limit the
      * throughput to a distant client.
      */
     @Override

@@ -1,43 +1,44 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.aeron;
 
-import io.synod.annotation.Internal;
-
 /** The stream on which members send commands to one subscriber. Not thread-safe. */
-@Internal
-public final class CommandsStream implements AutoCloseable
+record CommandsStream(TransportDriver driver, int streamId, Arrivals arrivals, FrameSubscriptions subscriptions)
+    implements CommandChannel
 {
-    private final int streamId;
-    private final Arrivals arrivals;
-    private final FrameSubscriptions subscriptions;
-
-    CommandsStream(final int streamId, final Arrivals arrivals, final FrameSubscriptions subscriptions)
-    {
-        this.streamId = streamId;
-        this.arrivals = arrivals;
-        this.subscriptions = subscriptions;
-    }
-
-    public int streamId()
-    {
-        return streamId;
-    }
-
-    /** Whether the driver has opened the stream. Throws if it has refused to. */
+    @Override
     public boolean isOpen()
     {
         return subscriptions.areOpen();
     }
 
-    public Arrivals arrivals()
-    {
-        return arrivals;
-    }
-
-    /** Passes received commands to a handler, and returns the number of fragments read. */
+    @Override
     public int poll(final ControlledFrameHandler handler, final int fragmentLimit)
     {
         return subscriptions.poll(handler, fragmentLimit);
+    }
+
+    @Override
+    public boolean notifyArrivals(final Runnable action)
+    {
+        // Only the thread that runs the media driver sees each datagram arrive.
+        final boolean seesArrivals = driver.sleeper() != null;
+        if (seesArrivals)
+        {
+            arrivals.runOnArrival(action);
+        }
+        return seesArrivals;
+    }
+
+    @Override
+    public long datagrams(final int memberId)
+    {
+        return arrivals.datagrams(memberId);
+    }
+
+    @Override
+    public long commandBytes(final int memberId)
+    {
+        return arrivals.commandBytes(memberId);
     }
 
     @Override

@@ -14,7 +14,7 @@ final class Client implements AutoCloseable
     final Inbox commandsInbox = new Inbox();
     final TransportDriver driver;
     final ClientChannels channels;
-    final CommandsStream commands;
+    final CommandChannel commands;
 
     /** With a driver of its own. */
     Client(final TransportConfig config, final MemberAddresses members, final String responseHost)
@@ -36,7 +36,7 @@ final class Client implements AutoCloseable
     void doWork()
     {
         driver.doWork();
-        channels.advance();
+        channels.work();
         channels.pollReplies(repliesInbox::onFrame, Member.LIMIT);
         commands.poll(commandsInbox::take, Member.LIMIT);
     }

@@ -161,7 +161,7 @@ class ClientChannelsTest
             {
                 other.doWork();
                 own.doWork();
-                channels.advance();
+                channels.work();
                 channels.pollReplies(replies::onFrame, Member.LIMIT);
             };
             assertEquals(Channels.udp(members.address(1).endpoint()), channels.responseChannel(0));

@@ -101,7 +101,7 @@ class OwnHostTest
                     Await.until("port known", () ->
                     {
                         driver.doWork();
-                        channels.advance();
+                        channels.work();
                     }, () -> channels.responseChannel(1) != null);
                     System.out.print(channels.responseChannel(1).replaceAll(".*=|:.*", "") + " ");
                 }

@@ -68,7 +68,7 @@ class RefusedStreamsTest
                 final ClientChannels late = new ClientChannels(narrowDriver, CONFIG, members, "127.0.0.1");
                 Await.until("refused", dutyCycle, () ->
                 {
-                    late.advance();
+                    late.work();
                     late.pollReplies((buffer, offset, length) -> {}, 1);
                     return errors.size() >= 2;
                 });
@@ -85,7 +85,7 @@ class RefusedStreamsTest
                 Await.until("commands", dutyCycle, commands::isConnected);
                 Await.until("requests of the client that had no room", dutyCycle, () ->
                 {
-                    late.advance();
+                    late.work();
                     late.pollReplies((buffer, offset, length) -> {}, 1);
                     return late.isConnected(0) && late.isConnected(1);
                 });

@@ -161,7 +161,7 @@ class TransportAllocationTest
             {
                 member.peers.poll(handler, Member.LIMIT);
                 member.ingress.poll(taker, Member.LIMIT);
-                client.channels.advance();
+                client.channels.work();
                 client.channels.pollReplies(handler, Member.LIMIT);
                 client.commands.poll(taker, Member.LIMIT);
             };

@@ -3,18 +3,17 @@ package io.synod.simulator.cluster;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 import io.synod.client.Members;
-import io.synod.client.loop.CommandChannel;
-import io.synod.client.loop.MemberChannels;
 import io.synod.protocol.MemberSet;
 import io.synod.simulator.environment.SimNetwork;
 import io.synod.simulator.environment.SimStream;
+import io.synod.transport.aeron.CommandChannel;
 import io.synod.transport.aeron.ControlledFrameHandler;
 import io.synod.transport.aeron.FrameHandler;
+import io.synod.transport.aeron.MemberChannels;
 import io.synod.transport.client.LinkSink;
 
 /** The channels of a {@link WholeClient}. Each of Aeron's streams to a node is a {@link SimLink}. */
@@ -248,9 +247,8 @@ final class SimChannels implements MemberChannels
     }
 
     @Override
-    public CompletableFuture<Void> close()
+    public void close()
     {
         List.copyOf(open).forEach(Links::close);
-        return CompletableFuture.completedFuture(null);
     }
 }

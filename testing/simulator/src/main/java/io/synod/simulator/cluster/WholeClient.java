@@ -21,7 +21,6 @@ import io.synod.client.loop.ClientLoop;
 import io.synod.client.loop.ClientTransport;
 import io.synod.client.loop.LoopEnvironment;
 import io.synod.client.loop.LoopHost;
-import io.synod.client.loop.MemberChannels;
 import io.synod.client.sharing.RingBudget;
 import io.synod.codecs.client.ClientHeaderDecoder;
 import io.synod.codecs.client.SessionOpenedDecoder;
@@ -35,6 +34,7 @@ import io.synod.simulator.plan.SimOptions;
 import io.synod.simulator.plan.SimRandom;
 import io.synod.support.Causes;
 import io.synod.transport.aeron.MemberAddresses;
+import io.synod.transport.aeron.MemberChannels;
 import io.synod.transport.client.ClientIdentity;
 import io.synod.transport.keys.Party;
 

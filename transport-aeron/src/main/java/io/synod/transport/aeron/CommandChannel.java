@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.client.loop;
+package io.synod.transport.aeron;
 
-import io.synod.transport.aeron.ControlledFrameHandler;
+import io.synod.annotation.Internal;
 
-/** A stream on which members send commands, or a backup. Only the loop calls these methods, and none may block. */
-public interface CommandChannel
+/** A stream on which members send commands, or a backup. Only a client's loop uses it, and no method may block. */
+@Internal
+public interface CommandChannel extends AutoCloseable
 {
     int streamId();
 
@@ -23,11 +24,12 @@ public interface CommandChannel
         return false;
     }
 
-    /** See {@link io.synod.client.MemberLinks#datagrams}. */
+    /** A running count of the datagrams from a member. They may be parts of a message. */
     long datagrams(int memberId);
 
-    /** See {@link io.synod.client.MemberLinks#commandBytes}. */
+    /** A running count of the bytes of commands among these datagrams. */
     long commandBytes(int memberId);
 
+    @Override
     void close();
 }

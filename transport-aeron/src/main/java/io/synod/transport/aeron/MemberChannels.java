@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.client.loop;
+package io.synod.transport.aeron;
 
-import java.util.concurrent.CompletableFuture;
-
-import io.synod.transport.aeron.FrameHandler;
+import io.synod.annotation.Internal;
 import io.synod.transport.client.LinkSink;
 
 /**
- * A client's streams of frames to and from all members. All its connections share them. Only the loop calls these
- * methods, and none may block.
+ * A client's streams of frames to and from all members. All its connections share them. Only the client's loop calls
+ * these methods, and none but {@link #close} may block.
  */
-public interface MemberChannels
+@Internal
+public interface MemberChannels extends AutoCloseable
 {
     /** Transmits and receives, and returns a work count. If this throws, the loop closes and reopens the channels. */
     int work();
@@ -18,7 +17,7 @@ public interface MemberChannels
     /** The stream for commands to the main log, which the member may be slow to read. Always the same object. */
     LinkSink link(int memberId);
 
-    /** As {@link #link}, for named logs. The first call begins to open the stream. */
+    /** As {@link #link}, so that named logs do not wait for the main log. The first call begins to open the stream. */
     LinkSink namedLink(int memberId);
 
     /** The stream for the requests that must not wait for commands. */
@@ -44,6 +43,6 @@ public interface MemberChannels
     /** Begins to open a stream of commands, which is closed before these channels. */
     CommandChannel openCommands();
 
-    /** Begins to close the channels. */
-    CompletableFuture<Void> close();
+    @Override
+    void close();
 }
