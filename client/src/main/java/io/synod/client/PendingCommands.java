@@ -2,7 +2,6 @@
 package io.synod.client;
 
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.AckHandler;
 import io.synod.Acknowledged;
@@ -33,8 +32,6 @@ final class PendingCommands
     private final RequestWindow window;
     private final RequestSender sender;
     private final AnswerWindow answers;
-    /** The view of an answer that the handler gets. It ends where the answer ends, and is emptied after the call. */
-    private final UnsafeBuffer answer = new UnsafeBuffer(0, 0);
     /** Null unless the commands are a producer's. */
     private ProducerCore producer;
     private AckHandler handler;
@@ -364,9 +361,7 @@ final class PendingCommands
         {
             resultThrough = Math.max(resultThrough, id);
             answers.markDone(id, length, nowNs);
-            answer.wrap(buffer, 0, offset + length);
-            handler.onResult(id, sequence, answer, offset, length);
-            answer.wrap(answer, 0, 0);
+            handler.onResult(id, sequence, buffer, offset, length);
         }
     }
 

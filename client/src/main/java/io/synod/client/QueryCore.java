@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.AnswerHandler;
 import io.synod.Appender;
@@ -56,8 +55,6 @@ public final class QueryCore
     private long reconnected = MemberSet.EMPTY;
     private int reader = Members.NOBODY;
     private long nowNs;
-    /** The view of an answer that the handler gets. It ends where the answer ends, and is emptied after the call. */
-    private final UnsafeBuffer answer = new UnsafeBuffer(0, 0);
     private AnswerHandler handler;
 
     /** {@code nearest} is the preferred member when any will do, or {@link Members#NOBODY}. */
@@ -370,9 +367,7 @@ public final class QueryCore
         lengths.add(length);
         if (result >= 0)
         {
-            answer.wrap(buffer, 0, offset + length);
-            handler.onAnswer(id, result, answer, offset, length);
-            answer.wrap(answer, 0, 0);
+            handler.onAnswer(id, result, buffer, offset, length);
         }
         else
         {
