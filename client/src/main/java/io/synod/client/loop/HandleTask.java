@@ -2,15 +2,21 @@
 package io.synod.client.loop;
 
 import java.lang.invoke.VarHandle;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 import org.agrona.LangUtil;
+
+import io.synod.SynodException;
 
 /** The loop's side of an appender, querier or subscription. Any thread may call the methods that are not protected. */
 public abstract class HandleTask extends LoopTask
 {
     /** Null for the main log. */
     protected final LogRoute route;
+
+    /** Null until a subscription has connected. */
+    volatile WaitWatch waits;
 
     private volatile boolean isClosing;
     private volatile Throwable failure;
@@ -48,6 +54,11 @@ public abstract class HandleTask extends LoopTask
         {
             LangUtil.rethrowUnchecked(failure);
         }
+    }
+
+    final Optional<SynodException> stall()
+    {
+        return waits == null ? Optional.empty() : waits.stall();
     }
 
     final boolean hasFailed()

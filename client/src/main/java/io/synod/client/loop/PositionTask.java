@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client.loop;
 
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-import io.synod.SynodException;
 import io.synod.client.ClientCore;
 import io.synod.client.PositionSaver;
 import io.synod.protocol.Proposal;
@@ -38,7 +36,6 @@ final class PositionTask extends HandleTask
     private final long filterId;
     /** Null once it has run. */
     private Runnable onNeglect;
-    private volatile WaitWatch waits;
     private ClientCore core;
     private PositionSaver saver;
     private boolean isAsking;
@@ -164,12 +161,6 @@ final class PositionTask extends HandleTask
         core.members().disconnect();
         finish();
         return true;
-    }
-
-    /** Any thread may call this. */
-    Optional<SynodException> stall()
-    {
-        return waits == null ? Optional.empty() : waits.stall();
     }
 
     @Override

@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client.loop;
 
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
-import io.synod.SynodException;
 import io.synod.client.Members;
 import io.synod.client.SubscriberCore;
 import io.synod.protocol.MemberSet;
@@ -55,7 +53,6 @@ final class SubscriberTask extends HandleTask
     volatile Runnable onArrival = () -> {};
 
     private final SubjectFilter filter;
-    private volatile WaitWatch waits;
     /** The ring is full at this size, and stays so until half of it is free. */
     private volatile long maxBytes = USUAL_BYTES;
     private volatile boolean isFull;
@@ -270,12 +267,6 @@ final class SubscriberTask extends HandleTask
     boolean hasEnded()
     {
         return obstacle != Obstacle.NONE && obstacle != Obstacle.OUTDATED || hasFailed();
-    }
-
-    /** Any thread may call this. */
-    Optional<SynodException> stall()
-    {
-        return waits == null ? Optional.empty() : waits.stall();
     }
 
     @Override

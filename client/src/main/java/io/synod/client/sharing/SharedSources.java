@@ -79,7 +79,7 @@ public final class SharedSources
     {
         final SharedSource opened = new SharedSource(opener, reader.position.getOpaque(), formation, handler);
         opened.add(reader);
-        replace(ArrayUtil.add(sources, opened));
+        sources = ArrayUtil.add(sources, opened);
         try
         {
             if (hasFollower(reader, 0))
@@ -93,11 +93,6 @@ public final class SharedSources
             throw ex;
         }
         return opened;
-    }
-
-    private void replace(final SharedSource[] changed)
-    {
-        sources = changed;
     }
 
     /**
@@ -166,7 +161,7 @@ public final class SharedSources
             {
                 return;
             }
-            replace(ArrayUtil.remove(sources, shared));
+            sources = ArrayUtil.remove(sources, shared);
         }
         finally
         {
