@@ -103,8 +103,8 @@ public record ClientConfig(
     /** Creates a loop that runs on its callers, and keeps to these members. The caller must close it. */
     public ClientLoop newDedicatedLoop()
     {
-        return new ClientConfig(members, clusterName, responseHost, times, maxCommandLength, transport, false)
-            .newLoop().pinMembers();
+        return new ClientLoop(LoopEnvironment.system(() -> null), new AeronTransport(transport, responseHost), members,
+            clientIdentity(), times, CallerHost::new).pinMembers();
     }
 
     /** Returns the cluster identity that every client message carries, so that other clusters ignore it. */

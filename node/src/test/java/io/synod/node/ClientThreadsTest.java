@@ -94,6 +94,18 @@ final class ClientThreadsTest
     }
 
     @Test
+    void aConnectionForAdministrationStartsNoThread() throws Exception
+    {
+        final Set<Thread> before = ioThreads();
+        try (Bus bus = new Bus(directory);
+            ClusterAdmin admin = SynodClient.builder(bus.cluster.members()).connectAdmin())
+        {
+            assertTrue(admin.leader(Bus.LONG).isPresent());
+            assertTrue(before.containsAll(ioThreads()));
+        }
+    }
+
+    @Test
     void theIoThreadRunsOnlyWhileTheClientHasConnections()
     {
         final Set<Thread> before = ioThreads();

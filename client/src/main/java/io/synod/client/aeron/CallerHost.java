@@ -21,6 +21,7 @@ public final class CallerHost extends LoopThread
     /** How often the thread checks whether it is still needed. A series of futures thus shares one thread. */
     private static final long REVIEW_NS = TimeUnit.SECONDS.toNanos(1);
 
+    private final boolean hasThread;
     /** Null while the thread is not needed. */
     private volatile BooleanSupplier hasFutures;
     private volatile long parkNs = FIRST_PARK_NS;
@@ -30,15 +31,30 @@ public final class CallerHost extends LoopThread
     /** The parameters are as for {@link LoopThread}. */
     public CallerHost(final ClientLoop loop, final Supplier<Sleeper> sleepers)
     {
+        this(loop, sleepers, true);
+    }
+
+    /** Creates a host that never starts the thread. Its users must wait for each future in {@link ClientLoop#await}. */
+    public CallerHost(final ClientLoop loop)
+    {
+        this(loop, () -> null, false);
+    }
+
+    private CallerHost(final ClientLoop loop, final Supplier<Sleeper> sleepers, final boolean hasThread)
+    {
         super(loop, sleepers);
+        this.hasThread = hasThread;
         reviewedNs = loop.nanoTime() - REVIEW_NS;
     }
 
     @Override
     public void runWhile(final BooleanSupplier condition)
     {
-        hasFutures = condition;
-        wake();
+        if (hasThread)
+        {
+            hasFutures = condition;
+            wake();
+        }
     }
 
     @Override
