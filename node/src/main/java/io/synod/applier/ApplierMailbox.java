@@ -40,6 +40,7 @@ public final class ApplierMailbox
     private final StatusTables tables = new StatusTables();
     /** See {@link #applyShort}. Set before the threads start. */
     private LongPredicate shortWork = decided -> false;
+    private LongPredicate mayApplyShort = decided -> true;
     private List<VersionedPart> versions = List.of();
     private boolean isActivationAutomatic = true;
     private final GuardedLimit limit = new GuardedLimit(this::report);
@@ -68,10 +69,7 @@ public final class ApplierMailbox
         inbox = new ApplierInbox(newRing(lengths.toApplier()), newRing(lengths.queries()), applier);
     }
 
-    /**
-     * Stops the replica thread from applying short commands itself. Call this after the applier is created, and before
-     * the replica runs.
-     */
+    /** Stops the replica thread from applying short commands itself. Call this before the replica runs. */
     public void keepOffReplicaThread()
     {
         applyShortOnlyIf(decided -> false);
@@ -80,7 +78,7 @@ public final class ApplierMailbox
     /** Lets the replica thread apply commands only if the last decided slot passes a test. */
     public void applyShortOnlyIf(final LongPredicate test)
     {
-        shortWork = test.and(shortWork);
+        mayApplyShort = test.and(mayApplyShort);
     }
 
     /** Sets whether new versions are activated without an operator. Call this before the replica runs. */
@@ -170,6 +168,6 @@ public final class ApplierMailbox
     /** Applies commands through a slot, if that takes microseconds. Returns false if the applier has work left. */
     boolean applyShort(final long decided)
     {
-        return shortWork.test(decided);
+        return mayApplyShort.test(decided) && shortWork.test(decided);
     }
 }
