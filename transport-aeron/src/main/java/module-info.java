@@ -10,7 +10,7 @@ module io.synod.transport
     exports io.synod.transport.aeron;
     exports io.synod.transport.client;
 
-    exports io.synod.transport to io.synod.node, io.synod.simulator, io.synod.tools;
+    exports io.synod.transport to io.synod.client, io.synod.node, io.synod.simulator, io.synod.tools;
     exports io.synod.transport.driver to io.synod.client, io.synod.node, io.synod.simulator;
     exports io.synod.transport.keys to io.synod.client, io.synod.node, io.synod.simulator, io.synod.tools,
         io.synod.zookeeper;

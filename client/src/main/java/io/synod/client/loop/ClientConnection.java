@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client.loop;
 
+import java.util.List;
+
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
 import io.synod.client.MemberLinks;
 import io.synod.protocol.MemberSet;
+import io.synod.transport.CountedFrames;
 import io.synod.transport.aeron.CommandChannel;
 import io.synod.transport.aeron.ControlledFrameHandler;
 import io.synod.transport.aeron.MemberAddresses;
@@ -167,6 +170,11 @@ public final class ClientConnection
         chooseMembers();
         replies = new ReplyAdapter(log, connectionId, repliesInbox);
         commands = commandsInbox == null ? null : new CommandsAdapter(log, connectionId, commandsInbox);
+    }
+
+    List<CountedFrames> adapters()
+    {
+        return commands == null ? List.of(replies) : List.of(replies, commands);
     }
 
     private void chooseMembers()

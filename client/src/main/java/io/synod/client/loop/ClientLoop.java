@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client.loop;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -18,6 +19,7 @@ import io.synod.failure.Reason;
 import io.synod.handle.Interrupts;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Verify;
+import io.synod.transport.CountedFrames;
 import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.client.ClientIdentity;
 
@@ -363,6 +365,12 @@ public final class ClientLoop
     {
         directory.pin();
         return this;
+    }
+
+    /** The adapters that count a connection's accepted and rejected frames. Only the loop's thread may call this. */
+    public List<CountedFrames> adaptersOf(final long connectionId)
+    {
+        return connections.adaptersOf(connectionId);
     }
 
     void signal(final LoopTask task)

@@ -8,6 +8,7 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
+import io.synod.transport.CountedFrames;
 import io.synod.transport.aeron.CommandChannel;
 import io.synod.transport.aeron.ControlledFrameHandler;
 import io.synod.transport.aeron.FrameHandler;
@@ -98,6 +99,12 @@ final class Demultiplexer
     {
         connections.remove(connection.connectionId());
         polled.remove(connection);
+    }
+
+    List<CountedFrames> adaptersOf(final long connectionId)
+    {
+        final ClientConnection connection = connections.get(connectionId);
+        return connection == null ? List.of() : connection.adapters();
     }
 
     List<LoopTask> tasks()

@@ -7,10 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
-import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.LongToIntFunction;
 
 import io.synod.Consistency;
@@ -70,7 +67,7 @@ final class Clients
         }
     }
 
-    private record Answered(ByteBuffer query, ByteBuffer answer)
+    private record Answered(ByteBuffer query, long sequence, ByteBuffer answer)
     {
     }
 
@@ -84,8 +81,7 @@ final class Clients
     private final List<ByteBuffer> answers = new ArrayList<>();
     /** The sequence of each command in {@link #order}. */
     private final Map<Name, Integer> inOrder = new HashMap<>();
-    /** The sequences of the states in which a query has had an answer. */
-    private final Map<Answered, NavigableSet<Long>> answered = new HashMap<>();
+    private final Set<Answered> answered = new HashSet<>();
     /** The markers that replace commands in the log when the state machine's limit refuses them. */
     private final Set<ByteBuffer> refusals = new HashSet<>();
     private long known;
@@ -135,7 +131,7 @@ final class Clients
     /** Records a query's answer, which is null if the state machine has thrown an exception or deferred the query. */
     void onQueryAnswered(final ByteBuffer query, final long sequence, final ByteBuffer answer)
     {
-        answered.computeIfAbsent(new Answered(query, answer), key -> new TreeSet<>()).add(sequence);
+        answered.add(new Answered(query, sequence, answer));
     }
 
     /** Handles a restore from a backup: forgets the commands after {@code throughSequence}, even acknowledged ones. */
@@ -188,25 +184,10 @@ final class Clients
         known = Math.max(known, sequence);
     }
 
-    /**
-     * Finds the sequence that a future does not report. For a query, it is that of the oldest state that has given this
-     * answer and is recent enough, or else a sequence that {@link #onAnswer} rejects.
-     */
-    long sequenceOf(final Name name, final byte[] answer)
+    /** Finds the sequence that a command's future does not report, or else one that {@link #onAnswer} rejects. */
+    long sequenceOf(final Name name)
     {
-        final Request request = requests.get(name);
-        if (!request.isQuery())
-        {
-            return inOrder.getOrDefault(name, order.size() + 1);
-        }
-        final NavigableSet<Long> states = statesOf(request, answer);
-        final long least = request.leastSequence();
-        return states.isEmpty() ? least : Objects.requireNonNullElse(states.ceiling(least), states.last());
-    }
-
-    private NavigableSet<Long> statesOf(final Request query, final byte[] answer)
-    {
-        return answered.getOrDefault(new Answered(query.bytes, ByteBuffer.wrap(answer)), new TreeSet<>());
+        return inOrder.getOrDefault(name, order.size() + 1);
     }
 
     void onAnswer(final Name name, final long sequence, final byte[] answer)
@@ -221,7 +202,7 @@ final class Clients
         if (query.isQuery())
         {
             check(sequence >= query.leastSequence(), "a query was served from a stale state", name);
-            check(statesOf(query, answer).contains(sequence),
+            check(answered.contains(new Answered(query.bytes, sequence, ByteBuffer.wrap(answer))),
                 "a client received a result that differs from the state machine's", name);
             // An answer from before a restore may still have been in flight.
             known = Math.max(known, Math.min(sequence, order.size()));

@@ -336,7 +336,7 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
     @Override
     public void onResult(final int client, final int number, final byte[] answer)
     {
-        onAnswer(client, number, clients.sequenceOf(new Name(client, number), answer), answer);
+        onAnswer(client, number, clients.sequenceOf(new Name(client, number)), answer);
     }
 
     @Override

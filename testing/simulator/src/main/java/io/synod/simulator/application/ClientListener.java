@@ -15,10 +15,10 @@ public interface ClientListener
     /** A client receives the acknowledgement of a command. */
     void onAcknowledged(int client, int number, long sequence);
 
-    /** A querier receives an answer. {@code sequence} is that of the last command applied before the query ran. */
+    /** A query has an answer. {@code sequence} is that of the last command applied before the query ran. */
     void onAnswer(int client, int number, long sequence, byte[] answer);
 
-    /** The future of a command or query completes with an answer, which has no sequence. */
+    /** The future of a command completes with an answer, which has no sequence. */
     void onResult(int client, int number, byte[] answer);
 
     /** A command or query has failed, or its client has crashed. */

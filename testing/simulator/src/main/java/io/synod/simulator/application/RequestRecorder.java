@@ -25,7 +25,7 @@ import io.synod.support.Causes;
 
 /**
  * Tells the {@link Application} what becomes of one client's futures, and which commands each session has. Futures do
- * not reveal their sessions, so it reads those from the client's frames.
+ * not reveal their sessions, or the state that has answered a query, so it reads those from the client's frames.
  */
 final class RequestRecorder implements SessionSpy
 {
@@ -35,6 +35,8 @@ final class RequestRecorder implements SessionSpy
         private final CompletableFuture<?> future;
         /** The session in which the command was last sent; null before that, and for a query. */
         private Session session;
+        /** The sequence in the frame that has completed a query's future; -1 before that. */
+        private long sequence = -1;
 
         private Request(final int number, final CompletableFuture<?> future)
         {
@@ -86,7 +88,13 @@ final class RequestRecorder implements SessionSpy
 
     CompletableFuture<byte[]> query(final int number, final CompletableFuture<byte[]> future)
     {
-        return watch(new Request(number, future), future, answer -> application.onResult(client, number, answer));
+        final Request query = new Request(number, future);
+        return watch(query, future, answer ->
+        {
+            Violation.check(query.sequence >= 0, "I14", "query {} of client {} has a result that no member has sent",
+                number, client);
+            application.onAnswer(client, number, query.sequence, answer);
+        });
     }
 
     /** Returns a future that completes after the checks. They run in their own event, where nothing catches them. */
@@ -149,6 +157,13 @@ final class RequestRecorder implements SessionSpy
             application.onSession(client, sessionId,
                 place -> session.numbers.get((int)cluster.order.requestIdOf(sessionId, place) - 1));
         }
+    }
+
+    @Override
+    public void afterAnswer(final long sequence)
+    {
+        waiting.values().stream().filter(request -> request.sequence < 0 && request.future.isDone())
+            .forEach(request -> request.sequence = sequence);
     }
 
     /** A new request id belongs to the oldest command that has no outcome, and was not yet sent in the session. */

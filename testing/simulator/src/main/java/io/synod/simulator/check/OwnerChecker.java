@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator.check;
 
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
 import io.synod.memory.MemoryRecord;
-import io.synod.session.OwnerRecord;
 
 /**
  * Checks that a named subscription is moved or removed only by its owner, and that only an administrator reassigns it
@@ -18,7 +16,6 @@ public final class OwnerChecker
 {
     /** The name of the subscription that may have an owner. */
     public static final String NAME = "owned";
-    private static final byte[] KEY = OwnerRecord.keyOf(NAME.getBytes(StandardCharsets.US_ASCII));
 
     private record Proposed(long slot, long ballot)
     {
@@ -63,14 +60,8 @@ public final class OwnerChecker
         owner = isRemoved ? "" : owner;
     }
 
-    /** Called for each {@link OwnerRecord}. Those of other names, and of filters and readers, have other keys. */
-    void onRecord(final MemoryRecord record, final int offset, final int length)
+    void onOwner(final MemoryRecord record, final String newOwner)
     {
-        if (!OwnerRecord.hasKey(record.body(), offset, KEY))
-        {
-            return;
-        }
-        final String newOwner = OwnerRecord.owner(record.body(), offset, length);
         if (exists && !owner.isEmpty() && !owner.equals(newOwner))
         {
             Violation.check(assignees.contains(newOwner) && assigned.add(newOwner), "I15",

@@ -99,7 +99,7 @@ final class SimChannels implements MemberChannels
             int count = 0;
             for (final SimLink link : toNodes)
             {
-                count += link.pollCommands(frame -> handler.onFrame(frame.bytes(), 0, frame.bytes().capacity()));
+                count += link.pollCommands(frame -> client.receive(frame, handler));
             }
             return count;
         }
@@ -228,8 +228,7 @@ final class SimChannels implements MemberChannels
     {
         final Predicate<SimStream.Frame> receiver = frame ->
         {
-            client.onReply(frame);
-            handler.onFrame(frame.bytes(), 0, frame.bytes().capacity());
+            client.receiveReply(frame, handler);
             return true;
         };
         int count = 0;

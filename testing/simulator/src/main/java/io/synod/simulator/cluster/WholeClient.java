@@ -22,8 +22,6 @@ import io.synod.client.loop.ClientTransport;
 import io.synod.client.loop.LoopEnvironment;
 import io.synod.client.loop.LoopHost;
 import io.synod.client.sharing.RingBudget;
-import io.synod.codecs.client.ClientHeaderDecoder;
-import io.synod.codecs.client.SessionOpenedDecoder;
 import io.synod.failure.Reason;
 import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
@@ -33,9 +31,14 @@ import io.synod.simulator.environment.SimStream;
 import io.synod.simulator.plan.SimOptions;
 import io.synod.simulator.plan.SimRandom;
 import io.synod.support.Causes;
+import io.synod.transport.CountedFrames;
+import io.synod.transport.FrameError;
+import io.synod.transport.aeron.ControlledFrameHandler;
+import io.synod.transport.aeron.FrameHandler;
 import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.aeron.MemberChannels;
 import io.synod.transport.client.ClientIdentity;
+import io.synod.transport.client.ReplyAdapter;
 import io.synod.transport.keys.Party;
 
 /**
@@ -293,15 +296,63 @@ public final class WholeClient implements LoopHost, ClientTransport
         }
     }
 
-    void onReply(final SimStream.Frame frame)
+    /** Passes a frame to the client, and checks that its adapters accept it unless it is corrupted (W1). */
+    boolean receive(final SimStream.Frame frame, final ControlledFrameHandler handler)
     {
         final DirectBuffer bytes = frame.bytes();
-        if (spy != null && !frame.isCorrupted() && NodeSide.logOf(bytes) == 0 &&
-            bytes.getShort(ClientHeaderDecoder.templateIdEncodingOffset()) == SessionOpenedDecoder.TEMPLATE_ID)
+        final List<CountedFrames> adapters = loop.adaptersOf(ReplyAdapter.connectionId(bytes, 0, bytes.capacity()));
+        final long accepted = count(adapters, FrameError.NONE);
+        final long rejected = countRejected(adapters);
+        final boolean isTaken = handler.onFrame(bytes, 0, bytes.capacity());
+        final long newlyAccepted = count(adapters, FrameError.NONE) - accepted;
+        // No adapter reads a frame for a closed connection, or one that waits for its subscriber.
+        if (newlyAccepted > 0 || countRejected(adapters) > rejected)
         {
-            final int at = ClientHeaderDecoder.ENCODED_LENGTH;
-            spy.onOpened(bytes.getLong(at + SessionOpenedDecoder.nonceEncodingOffset()),
-                bytes.getLong(at + SessionOpenedDecoder.resultEncodingOffset()));
+            failOutside(() -> frame.checkAccepted(newlyAccepted));
+        }
+        return isTaken;
+    }
+
+    private static long count(final List<CountedFrames> adapters, final FrameError kind)
+    {
+        return adapters.stream().mapToLong(adapter -> adapter.count(kind)).sum();
+    }
+
+    /** A connection rightly rejects the intact frames of a log that another one has replaced. */
+    private static long countRejected(final List<CountedFrames> adapters)
+    {
+        return adapters.stream().mapToLong(CountedFrames::refused).sum() - count(adapters, FrameError.FOREIGN_GROUP);
+    }
+
+    /** The loop would take a violation for a fault of its channels. */
+    private void failOutside(final Runnable check)
+    {
+        try
+        {
+            check.run();
+        }
+        catch (final Violation violation)
+        {
+            nodes.events.after(0, () -> LangUtil.rethrowUnchecked(violation));
+        }
+    }
+
+    /** As {@link #receive}, and lets the spy see the reply. */
+    void receiveReply(final SimStream.Frame frame, final FrameHandler handler)
+    {
+        final boolean isObserved = spy != null && !frame.isCorrupted() && NodeSide.logOf(frame.bytes()) == 0;
+        if (isObserved)
+        {
+            spy.beforeReply(frame.bytes());
+        }
+        receive(frame, (buffer, offset, length) ->
+        {
+            handler.onFrame(buffer, offset, length);
+            return true;
+        });
+        if (isObserved)
+        {
+            spy.afterReply(frame.bytes());
         }
     }
 }

@@ -44,7 +44,15 @@ final class WholeClientMutantTest
         Mutant.of("A named subscription saves a position that it has not reached", "I15",
             "client/loop/NamedSubscription.java",
             "task.wanted.setRelease(next);",
-            "task.wanted.setRelease(next + 1);"));
+            "task.wanted.setRelease(next + 1);"),
+        Mutant.of("A connection's commands are read with another connection's id", "W1",
+            "client/loop/ClientConnection.java",
+            "new CommandsAdapter(log, connectionId, commandsInbox)",
+            "new CommandsAdapter(log, ~connectionId, commandsInbox)"),
+        Mutant.of("Members ignore the record of a name's reader", "I15",
+            "session/SavedPositions.java",
+            "saved.readerId = ",
+            "saved.readerId = 0 * "));
 
     private static final List<Mutant> OF_ROUTES = List.of(
         Mutant.of("A connection stays with a log's first replicas", "V2",
