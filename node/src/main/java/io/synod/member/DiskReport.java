@@ -119,8 +119,9 @@ final class DiskReport
             store.reserve(NAMED_RESERVE_LENGTH);
         }
         store.makeReserve();
+        // The reserve may be missing from the directory. Clients would reject a negative size.
         final long snapshotBytes =
-            FileTrees.lengthOfFilesIn(config.directory().resolve("snapshots")) - store.reservedBytes() +
+            Math.max(0, FileTrees.lengthOfFilesIn(config.directory().resolve("snapshots")) - store.reservedBytes()) +
             (hasMachine ? FileTrees.unsharedLengthOf(config.directory().resolve(Member.SCRATCH)) : 0);
         final long freeBytes = Math.max(LogStatus.UNKNOWN, config.environment().usableBytes(config.directory()));
         metrics.set(Metric.JOURNAL_BYTES, journalBytes);
