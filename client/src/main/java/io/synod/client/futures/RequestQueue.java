@@ -178,8 +178,10 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         {
             return SynodException.unsafeToRetry(failure.reason(), failure.getMessage(), null);
         }
-        final RuntimeException unknown = new UnknownOutcomeException(reason, message);
-        unknown.initCause(fault);
+        final Throwable cause = fault;
+        final RuntimeException unknown = new UnknownOutcomeException(
+            reason, cause == null ? message : message + ". The client has failed: " + cause.getMessage());
+        unknown.initCause(cause);
         return unknown;
     }
 
