@@ -108,7 +108,7 @@
         <field name="nextSequence" id="2" type="Sequence" description="The next that it needs; none removes the name"/>
         <field name="filterId" id="4" type="int64" sinceVersion="7" description="Of the reader's filter, which the name keeps; 0 if no reader asks"/>
         <field name="readerId" id="5" type="int64" sinceVersion="7" description="Random; 0 if no reader asks"/>
-        <field name="isNewReader" id="6" type="int64" sinceVersion="7" description="Not 0 if the reader takes the name from any earlier one"/>
+        <field name="holderId" id="6" type="int64" sinceVersion="7" description="The reader that it takes the name from; its own id once it has the name"/>
         <data name="name" id="3" type="body" description="1 to 64 printable ASCII characters without blanks"/>
     </sbe:message>
 
@@ -295,6 +295,7 @@
         <field name="savedNs" id="4" type="int64" description="Replicated time at which it was saved last"/>
         <field name="timeNs" id="5" type="int64" description="Replicated time now"/>
         <field name="decidedSequence" id="6" type="Sequence" description="Last sequence that the member knows decided"/>
+        <field name="readerId" id="8" type="int64" sinceVersion="7" description="Of the name's reader; 0 if it has none"/>
         <data name="name" id="7" type="body" description="Of the subscription; empty if there is no further one"/>
     </sbe:message>
 

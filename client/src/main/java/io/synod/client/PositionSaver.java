@@ -41,7 +41,19 @@ public final class PositionSaver
         refusal = 0;
         core.admin().ask(AdminRequests.LEADER, core.times.retryIntervalNs(),
             (leader, nonce) -> isWaiting() && leader.sendSavePosition(nonce, name, nextSequence, reader),
-            Positioned.class, this::onReply);
+            Positioned.class, (memberId, reply) -> onSaveReply(name, nextSequence, reply));
+    }
+
+    private boolean onSaveReply(final String name, final long nextSequence, final Positioned reply)
+    {
+        if (reply.result() == Proposal.OTHER_READER && reader.isNew())
+        {
+            // Only a reader that is alive can answer this, so a crashed one never takes the name from its successor.
+            reader = reader.after(reply.position().readerId());
+            save(name, nextSequence);
+            return false;
+        }
+        return onReply(reply);
     }
 
     /** As {@link #save}, for a start that the log has not reached: a sequence, or a time if the sequence is 0. */
@@ -50,16 +62,16 @@ public final class PositionSaver
         refusal = 0;
         core.admin().ask(AdminRequests.LEADER, core.times.retryIntervalNs(),
             (leader, nonce) -> isWaiting() && leader.sendSaveStart(nonce, name, sequence, timeNs),
-            Positioned.class, this::onReply);
+            Positioned.class, (memberId, reply) -> onReply(reply));
     }
 
-    private boolean onReply(final int memberId, final Positioned reply)
+    private boolean onReply(final Positioned reply)
     {
         refusal = reply.result();
         if (refusal == 0)
         {
             saved = reply.position();
-            reader = reader.isNew() ? reader.established() : reader;
+            reader = reader.established();
         }
         // These results end the request. Any other is retried: a full journal, for example, may have space later.
         return refusal == 0 || refusal == Proposal.SUBSCRIPTION_LIMIT || refusal == Proposal.NOT_OWNER ||

@@ -40,7 +40,7 @@ final class PositionSaverTest
 
     private void answer(final long nonce, final long nextSequence, final long result)
     {
-        core.admin().onSavedPosition(0, nonce, new SavedPosition("a", nextSequence, 1, 2, 9), result);
+        core.admin().onSavedPosition(0, nonce, new SavedPosition("a", nextSequence, 1, 2, 9, 0), result);
     }
 
     @BeforeEach

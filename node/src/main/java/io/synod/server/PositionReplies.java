@@ -51,16 +51,16 @@ record PositionReplies(Replica replica, MemberServices services)
         return replica.assignSubscription(bytes(name), 0, name.length(), owner);
     }
 
-    /** Sends a subscription's position, or why it was not saved. */
+    /** Sends a subscription's position, or why it was not saved. A refused reader also learns who has the name. */
     boolean send(final Connection connection, final long nonce, final String name, final long result)
     {
-        if (result < 0)
+        if (result < 0 && result != Proposal.OTHER_READER)
         {
             return connection.answers.sendSavedPosition(nonce, SavedPosition.NONE, result);
         }
         final DirectBuffer nameBytes = bytes(name);
         return connection.answers.sendSavedPosition(
-            nonce, position(name, replica.positions().find(nameBytes, 0, nameBytes.capacity())), 0);
+            nonce, position(name, replica.positions().find(nameBytes, 0, nameBytes.capacity())), Math.min(result, 0));
     }
 
     /** Sends the position of the subscription whose name follows {@code after} in ascending order. */
@@ -88,7 +88,7 @@ record PositionReplies(Replica replica, MemberServices services)
         final SavedPositions positions = replica.positions();
         final boolean isThere = i != SavedPositions.NOT_FOUND;
         return new SavedPosition(name, isThere ? positions.nextSequence(i) : 0, isThere ? positions.timeNs(i) : 0,
-            replica.timeNs(), replica.decidedSequence());
+            replica.timeNs(), replica.decidedSequence(), isThere ? positions.readerId(i) : NameReader.NO_ID);
     }
 
     private static UnsafeBuffer bytes(final String name)

@@ -88,7 +88,7 @@ public final class Proposal
     /** The position of the named subscription was saved by a reader with another filter. */
     public static final long OTHER_FILTER = -26;
 
-    /** A newer reader has taken the named subscription. */
+    /** The named subscription has another reader than the request expects. */
     public static final long OTHER_READER = -27;
 
     private Proposal()

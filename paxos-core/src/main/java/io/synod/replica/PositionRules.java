@@ -51,6 +51,7 @@ final class PositionRules
     /**
      * Two readers would each miss what the other has read. So a new reader takes the name, and the positions of the
      * earlier one are refused from then on. That lets an application restart without waiting for its previous process.
+     * A new reader must state which one it replaces, or a crashed reader's delayed request could take the name.
      */
     long save(
         final DirectBuffer name, final int offset, final int length, final long nextSequence, final NameReader reader,
@@ -60,16 +61,19 @@ final class PositionRules
         {
             return save(name, offset, length, nextSequence, reader.filterId(), claimant);
         }
-        if (!reader.isNew() && !areOwnersDecided())
+        if (!areOwnersDecided())
         {
             return Proposal.WINDOW_FULL;
         }
         final int i = positions.find(name, offset, length);
         final long holder = i == SavedPositions.NOT_FOUND ? NameReader.NO_ID : positions.readerId(i);
-        if (!reader.isNew() && holder != NameReader.NO_ID)
+        if (holder == reader.id())
         {
-            return holder != reader.id() ? Proposal.OTHER_READER :
-                save(name, offset, length, nextSequence, reader.filterId(), claimant);
+            return save(name, offset, length, nextSequence, reader.filterId(), claimant);
+        }
+        if (holder != NameReader.NO_ID && holder != reader.holderId())
+        {
+            return Proposal.OTHER_READER;
         }
         final long slot = lacksOnlyRecord(i, nextSequence, claimant) && hasFilter(i, reader.filterId()) ?
             0 : save(name, offset, length, nextSequence, reader.filterId(), claimant);

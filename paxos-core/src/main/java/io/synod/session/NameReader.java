@@ -6,24 +6,36 @@ package io.synod.session;
  *
  * @param filterId identifies its filter, or is {@link SavedPositions#ANY_FILTER}.
  * @param id       a random number, or {@link #NO_ID}.
- * @param isNew    whether it has yet to learn its position. It then takes the name from any earlier reader.
+ * @param holderId the name's reader, as far as this one knows. That is its own id once it has taken the name.
  */
-public record NameReader(long filterId, long id, boolean isNew)
+public record NameReader(long filterId, long id, long holderId)
 {
     /** The id of a reader that neither takes a name nor loses it, and of a name's reader while that is unknown. */
     public static final long NO_ID = 0;
 
     /** For a request that comes from no reader. */
-    public static final NameReader NONE = new NameReader(SavedPositions.ANY_FILTER, NO_ID, false);
+    public static final NameReader NONE = new NameReader(SavedPositions.ANY_FILTER, NO_ID, NO_ID);
+
+    /** Whether this reader has yet to learn that it has taken the name. */
+    public boolean isNew()
+    {
+        return holderId != id;
+    }
+
+    /** Returns this reader, asking to take the name from another one. */
+    public NameReader after(final long otherId)
+    {
+        return new NameReader(filterId, id, otherId);
+    }
 
     /** Returns this reader once it has the name. */
     public NameReader established()
     {
-        return new NameReader(filterId, id, false);
+        return after(id);
     }
 
     public NameReader withoutId()
     {
-        return new NameReader(filterId, NO_ID, false);
+        return new NameReader(filterId, NO_ID, NO_ID);
     }
 }

@@ -61,7 +61,7 @@ final class PositionTask extends HandleTask
         loop.connect(this, route);
         core = ClientCore.withoutCommands(connection.links(), loop.times(), connection.seed());
         core.members().asReader();
-        saver = new PositionSaver(core, new NameReader(filterId, loop.environment.random().getAsLong() | 1, true));
+        saver = new PositionSaver(core, new NameReader(filterId, loop.nextRandom() | 1, NameReader.NO_ID));
         connection.receiveWith(core, null);
         waits = connection.waits;
         onTime(nowNs);

@@ -91,7 +91,7 @@ public final class ReaderRulesTest
 
     private static NameReader filtered(final long filterId)
     {
-        return new NameReader(filterId, NameReader.NO_ID, false);
+        return new NameReader(filterId, NameReader.NO_ID, NameReader.NO_ID);
     }
 
     private long saveAs(final NameReader reader, final long nextSequence)
@@ -132,11 +132,11 @@ public final class ReaderRulesTest
     @Test
     void aNewReaderFencesTheEarlierOne()
     {
-        final NameReader earlier = new NameReader(7, 1, true);
-        final NameReader later = new NameReader(7, 2, true);
+        final NameReader earlier = new NameReader(7, 1, NameReader.NO_ID);
+        final NameReader later = new NameReader(7, 2, 1);
         assertTrue(saveAs(earlier, 1) > 0);
         assertTrue(saveAs(earlier.established(), 3) > 0);
-        assertEquals(Proposal.OTHER_FILTER, saveAs(new NameReader(8, 3, true), 1));
+        assertEquals(Proposal.OTHER_FILTER, saveAs(new NameReader(8, 3, 1), 1));
         assertTrue(saveAs(earlier.established(), 4) > 0, "a refused reader takes nothing");
 
         assertTrue(leader.savePosition(NAME, 0, 1, 1, later, Claimant.ANONYMOUS) > 0);
@@ -151,10 +151,25 @@ public final class ReaderRulesTest
     }
 
     @Test
+    void theDelayedRequestOfACrashedReaderDoesNotTakeTheNameFromItsSuccessor()
+    {
+        final NameReader crashed = new NameReader(7, 2, 1);
+        final NameReader successor = new NameReader(7, 3, NameReader.NO_ID);
+        assertTrue(saveAs(new NameReader(7, 1, NameReader.NO_ID), 1) > 0);
+        assertEquals(Proposal.OTHER_READER, saveAs(successor, 1));
+
+        assertTrue(leader.savePosition(NAME, 0, 1, 1, successor.after(1), Claimant.ANONYMOUS) > 0);
+
+        assertEquals(Proposal.OTHER_READER, saveAs(crashed, 1), "it arrives before the successor's entry is decided");
+        assertTrue(saveAs(successor.after(1), 1) > 0, "the successor may repeat its request");
+        assertTrue(saveAs(successor.established(), 2) > 0);
+    }
+
+    @Test
     void aNameWithoutAReaderAdoptsTheNextOneThatSaves()
     {
-        assertTrue(saveAs(new NameReader(7, 1, false), 2) > 0);
-        assertEquals(Proposal.OTHER_READER, saveAs(new NameReader(7, 2, false), 3));
+        assertTrue(saveAs(new NameReader(7, 1, 1), 2) > 0);
+        assertEquals(Proposal.OTHER_READER, saveAs(new NameReader(7, 2, 2), 3));
     }
 
     @Test
@@ -169,7 +184,7 @@ public final class ReaderRulesTest
             final Replica replica = narrow.replica(narrow.leader());
             for (long id = 1; id <= 2; id++)
             {
-                final NameReader reader = new NameReader(7, id, true);
+                final NameReader reader = new NameReader(7, id, id - 1);
                 assertTrue(finish(narrow, () -> replica.savePosition(NAME, 0, 1, 1, reader, claimant)) > 0);
                 assertEquals(id, replica.positions().readerId(0));
                 assertEquals(7, replica.positions().filterId(0));

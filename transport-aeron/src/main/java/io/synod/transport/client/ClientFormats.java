@@ -137,6 +137,8 @@ final class ClientFormats
         .with(StartFoundDecoder.TEMPLATE_ID, StartFoundDecoder.BLOCK_LENGTH)
         .with(SnapshotTakenDecoder.TEMPLATE_ID, SnapshotTakenDecoder.BLOCK_LENGTH)
         .withBody(SavedPositionDecoder.TEMPLATE_ID, SavedPositionDecoder.BLOCK_LENGTH)
+        .grownAt(SavedPositionDecoder.TEMPLATE_ID, SavedPositionDecoder.readerIdSinceVersion(),
+            SavedPositionDecoder.readerIdEncodingOffset())
         .with(MemberChangedDecoder.TEMPLATE_ID, MemberChangedDecoder.BLOCK_LENGTH)
         .withBody(ClusterMembersDecoder.TEMPLATE_ID, ClusterMembersDecoder.BLOCK_LENGTH);
 

@@ -35,6 +35,7 @@ import io.synod.codecs.client.StartFoundDecoder;
 import io.synod.codecs.client.StatusDecoder;
 import io.synod.codecs.client.VersionStatusDecoder;
 import io.synod.protocol.ProducerDescriptor;
+import io.synod.session.NameReader;
 import io.synod.session.ProducerState;
 import io.synod.transport.CountedFrames;
 import io.synod.transport.FieldRules;
@@ -415,7 +416,8 @@ public final class ReplyAdapter extends CountedFrames
         }
         final SavedPosition position = new SavedPosition(
             frame.bodyText(), savedPosition.nextSequence(), savedPosition.savedNs(),
-            savedPosition.timeNs(), savedPosition.decidedSequence());
+            savedPosition.timeNs(), savedPosition.decidedSequence(),
+            PreviousClientSchema.is(frame.version()) ? NameReader.NO_ID : savedPosition.readerId());
         inbox.admin().onSavedPosition(memberId, savedPosition.nonce(), position, savedPosition.result());
         return FrameError.NONE;
     }

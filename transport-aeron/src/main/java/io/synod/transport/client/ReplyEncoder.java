@@ -430,7 +430,8 @@ public final class ReplyEncoder implements ReplyOutbox
             .nextSequence(position.nextSequence())
             .savedNs(position.savedNs())
             .timeNs(position.timeNs())
-            .decidedSequence(position.decidedSequence());
+            .decidedSequence(position.decidedSequence())
+            .readerId(position.readerId());
         return head.sendWithText(SavedPositionEncoder.TEMPLATE_ID, SavedPositionEncoder.BLOCK_LENGTH, position.name());
     }
 

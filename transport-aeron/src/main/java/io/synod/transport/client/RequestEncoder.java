@@ -311,7 +311,7 @@ public final class RequestEncoder implements RequestOutbox
             .nextSequence(nextSequence)
             .filterId(reader.filterId())
             .readerId(reader.id())
-            .isNewReader(reader.isNew() ? 1 : 0);
+            .holderId(reader.holderId());
         return head.sendWithText(SavePositionEncoder.TEMPLATE_ID, SavePositionEncoder.BLOCK_LENGTH, name);
     }
 

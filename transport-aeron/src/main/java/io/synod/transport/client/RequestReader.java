@@ -381,7 +381,7 @@ final class RequestReader
             return FrameError.NONE;
         }
         final NameReader reader = PreviousClientSchema.is(frame.version()) ? NameReader.NONE :
-            new NameReader(savePosition.filterId(), savePosition.readerId(), savePosition.isNewReader() != 0);
+            new NameReader(savePosition.filterId(), savePosition.readerId(), savePosition.holderId());
         inbox.onSavePosition(connectionId, savePosition.nonce(), frame.bodyText(), nextSequence, reader);
         return FrameError.NONE;
     }

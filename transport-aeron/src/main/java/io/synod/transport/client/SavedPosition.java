@@ -10,10 +10,12 @@ import io.synod.annotation.Internal;
  * @param nextSequence    the next sequence that the subscription needs; 0 if there is no such subscription.
  * @param savedNs         the replicated time at which the position was last saved, in epoch nanoseconds.
  * @param decidedSequence the last sequence that the member knows to be decided; 0 if there is none.
+ * @param readerId        identifies the reader that has the name; 0 if there is none.
  */
 @Internal
-public record SavedPosition(String name, long nextSequence, long savedNs, long timeNs, long decidedSequence)
+public record SavedPosition(
+    String name, long nextSequence, long savedNs, long timeNs, long decidedSequence, long readerId)
 {
     /** Marks the end of a listing. */
-    public static final SavedPosition NONE = new SavedPosition("", 0, 0, 0, 0);
+    public static final SavedPosition NONE = new SavedPosition("", 0, 0, 0, 0, 0);
 }

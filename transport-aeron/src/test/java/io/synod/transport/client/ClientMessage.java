@@ -265,7 +265,7 @@ enum ClientMessage
 
     private static SavedPosition position()
     {
-        return new SavedPosition("billing", 1003, 1_700_000_000_000_000_000L, 1_700_000_001_000_000_000L, 1008);
+        return new SavedPosition("billing", 1003, 1_700_000_000_000_000_000L, 1_700_000_001_000_000_000L, 1008, 0);
     }
 
     static MemberState state()
@@ -395,6 +395,6 @@ enum ClientMessage
     private boolean savePosition(final RequestOutbox requests)
     {
         return requests.sendSavePosition(NONCE, "billing", 1003,
-            this == SAVE_POSITION ? NameReader.NONE : new NameReader(-77, 78, true));
+            this == SAVE_POSITION ? NameReader.NONE : new NameReader(-77, 78, 79));
     }
 }

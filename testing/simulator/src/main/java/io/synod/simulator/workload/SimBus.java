@@ -13,7 +13,6 @@ import io.synod.Listener;
 import io.synod.OrderedLog;
 import io.synod.Start;
 import io.synod.Subscription;
-import io.synod.failure.Reason;
 import io.synod.simulator.check.Violation;
 import io.synod.simulator.cluster.SimApplication;
 import io.synod.simulator.cluster.SimClients;
@@ -21,7 +20,6 @@ import io.synod.simulator.cluster.SimNode;
 import io.synod.simulator.cluster.WholeClient;
 import io.synod.simulator.environment.SimClock;
 import io.synod.simulator.plan.SimRandom;
-import io.synod.support.Causes;
 import io.synod.support.ListenerScheduler;
 
 /**
@@ -49,7 +47,6 @@ public final class SimBus extends SimApplication
     /** The sequence through which this process must read; -1 while it still has requests. */
     private long end = -1;
     private long commands;
-    private boolean mayHaveRival;
     private boolean isClosed;
 
     /** The client, with listeners that run in this process. */
@@ -120,7 +117,7 @@ public final class SimBus extends SimApplication
     @Override
     protected void poll()
     {
-        if (client.isDead() || mayEmbed() || hasLostItsName())
+        if (client.isDead() || mayEmbed())
         {
             crash();
             return;
@@ -163,23 +160,11 @@ public final class SimBus extends SimApplication
         }
     }
 
-    /** The request with which a crashed process took the name may arrive after that of its successor. */
-    private boolean hasLostItsName()
-    {
-        return mayHaveRival && listener.completion().isDone() && Causes.hasReason(listenerFailure(), Reason.REJECTED);
-    }
-
-    /** Null while the listener runs. */
-    private Throwable listenerFailure()
-    {
-        return listener.completion().handle((nothing, failure) -> failure).getNow(null);
-    }
-
     private void checkListener()
     {
         if (listener.completion().isDone())
         {
-            LangUtil.rethrowUnchecked(listenerFailure());
+            LangUtil.rethrowUnchecked(listener.completion().handle((nothing, failure) -> failure).getNow(null));
         }
         reached = Math.max(reached, named.expected());
         final long saved = clients.order.positions().positionOf(name);
@@ -190,7 +175,6 @@ public final class SimBus extends SimApplication
     @Override
     protected void onCrash()
     {
-        mayHaveRival |= named.expected() == 0;
         reached = Math.max(reached, named.expected());
     }
 

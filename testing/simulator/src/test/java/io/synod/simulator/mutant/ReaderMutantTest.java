@@ -18,6 +18,7 @@ final class ReaderMutantTest
     private static final String RULE = "subjects.md";
     private static final String POSITIONS = "replica/PositionRules.java";
     private static final String TIMES = "replica/CommandTimes.java";
+    private static final String BEFORE_READER = "reader.filterId(), claimant);\n        }\n        if (";
     private static final List<Mutant> MUTANTS = List.of(
         Mutant.of("A name takes another filter", RULE, POSITIONS, "if (known != SavedPositions.ANY_FILTER)",
             "if (known == Long.MIN_VALUE)"),
@@ -25,9 +26,14 @@ final class ReaderMutantTest
             "return slot;"),
         Mutant.of("Snapshots lack the filters of names", RULE, "session/SavedPositions.java",
             "if (saved.filterId != ANY_FILTER)", "if (saved.filterId == Long.MIN_VALUE)"),
-        Mutant.of("An earlier reader keeps saving", RULE, POSITIONS, "holder != reader.id()", "holder == 0"),
+        Mutant.of("An earlier reader keeps saving", RULE, POSITIONS, "holder != reader.holderId()",
+            "holder != reader.holderId() && reader.isNew()"),
+        Mutant.of("A new reader takes the name from a reader that it has not seen", RULE, POSITIONS,
+            "holder != reader.holderId()", "!reader.isNew()"),
         Mutant.of("A reader is checked while another is undecided", RULE, POSITIONS,
-            "!reader.isNew() && !areOwnersDecided()", "false"),
+            BEFORE_READER + "!areOwnersDecided()", BEFORE_READER + "reader.isNew() && !areOwnersDecided()"),
+        Mutant.of("A new reader is checked while another is undecided", RULE, POSITIONS,
+            BEFORE_READER + "!areOwnersDecided()", BEFORE_READER + "!reader.isNew() && !areOwnersDecided()"),
         Mutant.of("A position always takes the room of its record", RULE, POSITIONS, "isRecordRefused = slot < 0;",
             "isRecordRefused = false;"),
         Mutant.of("Snapshots lack the readers of names", RULE, "session/SavedPositions.java",
