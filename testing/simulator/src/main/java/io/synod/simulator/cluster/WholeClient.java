@@ -67,6 +67,7 @@ public final class WholeClient implements LoopHost, ClientTransport
     /** Null until the loop first opens them. */
     private SimChannels channels;
     private SessionSpy spy;
+    private Runnable midStep = () -> {};
     /** How far the client's clock is ahead of its machine's, because the client has waited. */
     private long waitedNs;
     private boolean isWoken;
@@ -135,6 +136,12 @@ public final class WholeClient implements LoopHost, ClientTransport
     public void observe(final SessionSpy newSpy)
     {
         spy = newSpy;
+    }
+
+    /** Sets what the application does between the halves of each step, as its own thread could. */
+    public void duringSteps(final Runnable action)
+    {
+        midStep = action;
     }
 
     /** Closes the client without waiting for its commands. */
@@ -221,7 +228,10 @@ public final class WholeClient implements LoopHost, ClientTransport
         {
             return;
         }
-        loop.doWork();
+        final long startNs = loop.nanoTime();
+        loop.send(startNs);
+        midStep.run();
+        loop.receive(startNs);
         final long idleNs = loop.idleNs(loop.nanoTime());
         if (idleNs == 0)
         {

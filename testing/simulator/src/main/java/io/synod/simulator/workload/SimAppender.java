@@ -16,8 +16,6 @@ import io.synod.simulator.cluster.SimApplication;
 /** Appends numbered commands through a production {@link Appender}, and checks that each has one outcome, in order. */
 final class SimAppender implements AckHandler
 {
-    private static final int MAX_WAITING = 6;
-
     private record Request(long requestId, long command)
     {
     }
@@ -34,10 +32,9 @@ final class SimAppender implements AckHandler
         order = application.clients.order;
     }
 
-    void append(final long command, final byte[] bytes)
+    void append(final long command, final byte[] bytes, final int window)
     {
-        final long requestId =
-            waiting.size() < MAX_WAITING ? appender.offer(new UnsafeBuffer(bytes), 0, bytes.length) : 0;
+        final long requestId = waiting.size() < window ? appender.offer(new UnsafeBuffer(bytes), 0, bytes.length) : 0;
         if (requestId > 0)
         {
             waiting.add(new Request(requestId, command));

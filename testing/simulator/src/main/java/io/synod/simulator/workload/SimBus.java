@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
+import org.agrona.DirectBuffer;
 import org.agrona.LangUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -13,7 +14,9 @@ import io.synod.Listener;
 import io.synod.OrderedLog;
 import io.synod.Start;
 import io.synod.Subscription;
+import io.synod.protocol.BatchDescriptor;
 import io.synod.simulator.check.Violation;
+import io.synod.simulator.cluster.SessionSpy;
 import io.synod.simulator.cluster.SimApplication;
 import io.synod.simulator.cluster.SimClients;
 import io.synod.simulator.cluster.SimNode;
@@ -30,6 +33,10 @@ public final class SimBus extends SimApplication
 {
     private static final int MIN_COMMAND_LENGTH = 8;
     private static final int FINAL_POLL_LIMIT = 32;
+    private static final double SESSION_LOSS_CHANCE = 0.03;
+    /** The most requests of each kind in flight. Appends that race with the loop have a reserve. */
+    private static final int WINDOW = 6;
+    private static final int RACING_WINDOW = 32;
     /** Keeps the numbers of these commands apart from those of other clients. */
     private static final int FIRST_ID = 1 << 12;
 
@@ -47,6 +54,8 @@ public final class SimBus extends SimApplication
     /** The sequence through which this process must read; -1 while it still has requests. */
     private long end = -1;
     private long commands;
+    /** Until then, the loop may learn that it has lost a session. */
+    private long racingUntilNs;
     private boolean isClosed;
 
     /** The client, with listeners that run in this process. */
@@ -76,6 +85,36 @@ public final class SimBus extends SimApplication
         }
     }
 
+    /**
+     * Makes the leader close some sessions that have commands in flight. An expiry would not do, because members
+     * remember what an expired session has stored. To the client, this looks like an expiry that they have forgotten.
+     */
+    private final class SessionLoss implements SessionSpy
+    {
+        @Override
+        public void onSent(final long sessionId, final long requestId, final DirectBuffer buffer, final int offset)
+        {
+            if (!isDone && events.nowNs() >= racingUntilNs && random.chance(SESSION_LOSS_CHANCE))
+            {
+                racingUntilNs = events.nowNs() + options.timing().leaderTimeoutNs();
+                events.after(0, () -> clients.cluster.leader().ifPresent(leader ->
+                    leader.input(() -> leader.replica().closeSession(sessionId, BatchDescriptor.CLOSED))));
+            }
+        }
+
+        @Override
+        public void onOpened(final long nonce, final long sessionId)
+        {
+            // Only sessions with commands matter.
+        }
+
+        @Override
+        public void afterAnswer(final long sequence)
+        {
+            // The application has no queries.
+        }
+    }
+
     /** An application with a node embeds that node's client. While it cannot, it runs outside the cluster. */
     public SimBus(final SimClients clients, final int id, final SimNode node)
     {
@@ -102,8 +141,10 @@ public final class SimBus extends SimApplication
     {
         final OrderedLog log = new Log();
         end = -1;
-        futures = new SimFutures(this);
+        futures = new SimFutures(this, random);
         appender = new SimAppender(this);
+        client.duringSteps(this::race);
+        client.observe(new SessionLoss());
         subscriptions.clear();
         for (int i = 0; i < 2; i++)
         {
@@ -123,11 +164,12 @@ public final class SimBus extends SimApplication
             return;
         }
         appender.poll();
+        futures.poll();
         subscriptions.forEach(subscription -> subscription.poll(isDone ? FINAL_POLL_LIMIT : random.between(1, 8)));
         checkListener();
         if (!isDone)
         {
-            append();
+            append(random.pick(0, 0, 1, 1, 3), WINDOW);
         }
         else if (end < 0 && futures.isIdle() && appender.isIdle())
         {
@@ -141,9 +183,18 @@ public final class SimBus extends SimApplication
         }
     }
 
-    private void append()
+    /** Appends while the loop may be about to learn that it has lost a session. */
+    private void race()
     {
-        for (int i = random.pick(0, 0, 1, 1, 3); i > 0; i--)
+        if (!isDone && events.nowNs() < racingUntilNs)
+        {
+            append(random.between(0, 2), RACING_WINDOW);
+        }
+    }
+
+    private void append(final int count, final int window)
+    {
+        for (int i = 0; i < count; i++)
         {
             final long command = (long)(FIRST_ID + id) << 32 | ++commands;
             final byte[] bytes = new byte[random.between(MIN_COMMAND_LENGTH, options.limits().maxCommandLength())];
@@ -151,11 +202,11 @@ public final class SimBus extends SimApplication
             clients.checker.onOffered(command);
             if (random.chance(0.5))
             {
-                futures.append(command, bytes);
+                futures.append(command, bytes, window);
             }
             else
             {
-                appender.append(command, bytes);
+                appender.append(command, bytes, window);
             }
         }
     }
