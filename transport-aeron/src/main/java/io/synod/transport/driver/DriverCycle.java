@@ -28,7 +28,8 @@ import org.agrona.concurrent.status.AtomicCounter;
  * <li>once in each {@link #INTERVAL_NS};</li>
  * <li>when one of the driver's clients has sent a command;</li>
  * <li>when a socket has received anything but a probe or the next data of a stream;</li>
- * <li>in every step, after a loss, and while so many bytes move that a window could close within the interval.</li>
+ * <li>when so many bytes have moved since the last one that a window could soon close;</li>
+ * <li>in every step after a loss, and while single steps move that many bytes.</li>
  * </ul>
  * One thread at a time may use this class.
  */
@@ -55,13 +56,14 @@ public final class DriverCycle
     private CachedNanoClock senderClock;
     private AtomicCounter bytesReceived;
     private AtomicCounter bytesSent;
-    /** Half of the smallest window: a stream that moves less in an interval does not wait for a full cycle. */
+    /** Half of the smallest window: a stream that moves less between two full cycles does not wait for one. */
     private int bulkBytes;
 
     private boolean isFullCycleDue = true;
     private long commandsPosition;
     private long intervalEndNs;
-    private long bytesInInterval;
+    private long bytesInStep;
+    private long bytesSinceFullCycle;
     /** The number of intervals, including the current one, in which each step runs a full cycle. */
     private int urgentIntervals;
     private int firstPublication;
@@ -140,7 +142,7 @@ public final class DriverCycle
             receiverClock.update(clock.nanoTime());
             final int bytes = socket.read(buffer);
             bytesReceived.getAndAddRelease(bytes);
-            bytesInInterval += bytes;
+            bytesInStep += bytes;
             return bytes;
         }
         catch (final Throwable ex)
@@ -157,25 +159,28 @@ public final class DriverCycle
         final long nowNs = clock.nanoTime();
         senderClock.update(nowNs);
         final int bytes = sendWritten(nowNs);
-        bytesInInterval += bytes;
-        if (bytesInInterval >= bulkBytes)
+        bytesInStep += bytes;
+        if (bytesInStep >= bulkBytes)
         {
             requestFullCycles();
         }
+        bytesSinceFullCycle += bytesInStep;
+        bytesInStep = 0;
         if (nowNs - intervalEndNs >= 0)
         {
             intervalEndNs = nowNs + INTERVAL_NS;
             urgentIntervals = Math.max(0, urgentIntervals - 1);
-            bytesInInterval = 0;
             isFullCycleDue = true;
         }
-        isFullCycleDue |= urgentIntervals > 0 || commands.producerPosition() != commandsPosition;
+        isFullCycleDue |=
+            urgentIntervals > 0 || bytesSinceFullCycle >= bulkBytes || commands.producerPosition() != commandsPosition;
         return isFullCycleDue ? bytes + runFullCycles() : bytes;
     }
 
     /** Repeats, because one of Aeron's agents often leaves work to another, such as sending a status message. */
     private int runFullCycles()
     {
+        bytesSinceFullCycle = 0;
         int work = 0;
         for (int pass = 0; pass < MAX_PASSES && isFullCycleDue; pass++)
         {

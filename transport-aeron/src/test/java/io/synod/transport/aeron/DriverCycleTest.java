@@ -91,6 +91,21 @@ final class DriverCycleTest
     }
 
     @Test
+    void aStreamOfShortMessagesNeedsFewFullCycles()
+    {
+        final int messages = 2000;
+        int raises = 0;
+        for (int i = 0; i < messages; i++)
+        {
+            final long limit = publication.positionLimit();
+            Await.until("the message fits", this::step, () -> publication.offer(message) > 0);
+            step();
+            raises += publication.positionLimit() > limit ? 1 : 0;
+        }
+        assertTrue(raises < messages / 4, raises + " full cycles");
+    }
+
+    @Test
     void aStreamDoesNotWaitForTheIntervalWhenItsWindowCloses()
     {
         Await.until("many terms have arrived", () ->
