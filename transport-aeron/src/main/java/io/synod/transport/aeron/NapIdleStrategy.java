@@ -29,6 +29,13 @@ public final class NapIdleStrategy implements IdleStrategy
      */
     static final long LONG_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(2);
     static final int SHORT_WAITS = 16;
+    /**
+     * An average work count from which the steps carry batches; a media driver counts bytes. Other threads then have
+     * work, and a wake-up serves a whole batch. So with few cores, the thread sleeps without polling.
+     */
+    static final int BATCH_WORK = 1024;
+    /** About how many steps the average covers. */
+    private static final int AVERAGED_STEPS = 16;
     private static final long FIRST_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     /**
@@ -42,13 +49,14 @@ public final class NapIdleStrategy implements IdleStrategy
     /** After this long without activity, a thread no longer polls before it sleeps. */
     private static final long QUIET_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
-    private final int maxYields =
-        Runtime.getRuntime().availableProcessors() < MANY_PROCESSORS ? FEW_YIELDS : MANY_YIELDS;
+    private final boolean hasFewProcessors;
+    private final int maxYields;
     private final Sleeper sleeper;
     private final long maxSleepNs;
     private final NanoClock clock;
     private long noYieldUntilNs;
     private int yields;
+    private int averageWork;
     private boolean isIdle;
     private long idleSinceNs;
     /** The length of the current wait, without the step that ends it by finding work. */
@@ -67,11 +75,13 @@ public final class NapIdleStrategy implements IdleStrategy
      */
     public NapIdleStrategy(final Sleeper sleeper, final long maxSleepNs)
     {
-        this(sleeper, maxSleepNs, SystemNanoClock.INSTANCE);
+        this(sleeper, maxSleepNs, SystemNanoClock.INSTANCE, Runtime.getRuntime().availableProcessors());
     }
 
-    NapIdleStrategy(final Sleeper sleeper, final long maxSleepNs, final NanoClock clock)
+    NapIdleStrategy(final Sleeper sleeper, final long maxSleepNs, final NanoClock clock, final int processors)
     {
+        hasFewProcessors = processors < MANY_PROCESSORS;
+        maxYields = hasFewProcessors ? FEW_YIELDS : MANY_YIELDS;
         this.clock = clock;
         noYieldUntilNs = clock.nanoTime();
         this.sleeper = sleeper;
@@ -99,7 +109,7 @@ public final class NapIdleStrategy implements IdleStrategy
         wasActive |= activity.test(workCount);
         if (workCount > 0)
         {
-            onWork();
+            onWork(workCount);
             reset();
             return;
         }
@@ -123,8 +133,9 @@ public final class NapIdleStrategy implements IdleStrategy
         idle(0);
     }
 
-    private void onWork()
+    private void onWork(final int workCount)
     {
+        averageWork += (workCount - averageWork) / AVERAGED_STEPS;
         if (isIdle)
         {
             isIdle = false;
@@ -138,7 +149,7 @@ public final class NapIdleStrategy implements IdleStrategy
      */
     private boolean yieldUntilWoken(final long quietNs, final long nowNs)
     {
-        if (quietNs >= QUIET_NS || shortWaits < SHORT_WAITS)
+        if (quietNs >= QUIET_NS || shortWaits < SHORT_WAITS || (hasFewProcessors && averageWork >= BATCH_WORK))
         {
             return false;
         }

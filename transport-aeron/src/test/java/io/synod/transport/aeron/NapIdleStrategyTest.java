@@ -27,7 +27,7 @@ final class NapIdleStrategyTest
     /** The clock advances by this much each time that it is read. */
     private long stepNs;
     private long nowNs;
-    private final NapIdleStrategy strategy = new NapIdleStrategy(sleeper, MAX_NS, () -> nowNs += stepNs);
+    private final NapIdleStrategy strategy = new NapIdleStrategy(sleeper, MAX_NS, () -> nowNs += stepNs, 2);
 
     /** Counts sleeps instead of sleeping. */
     private static final class Counting extends Sleeper
@@ -69,6 +69,30 @@ final class NapIdleStrategyTest
     }
 
     @Test
+    void withFewCoresDoesNotYieldWhileStepsCarryBatches()
+    {
+        assertEquals(0, yieldsAfterStepsOf(2 * NapIdleStrategy.BATCH_WORK, 2));
+        assertTrue(yieldsAfterStepsOf(NapIdleStrategy.BATCH_WORK / 2, 2) > 0);
+        assertTrue(yieldsAfterStepsOf(2 * NapIdleStrategy.BATCH_WORK, 8) > 0);
+    }
+
+    private static int yieldsAfterStepsOf(final int workCount, final int processors)
+    {
+        final Counting counting = new Counting();
+        final NapIdleStrategy idling = new NapIdleStrategy(counting, MAX_NS, () -> 0, processors);
+        for (int step = 0; step < 100; step++)
+        {
+            idling.idle(workCount);
+        }
+        int yields = 0;
+        for (idling.idle(0); !counting.isPrepared(); idling.idle(0))
+        {
+            yields++;
+        }
+        return yields;
+    }
+
+    @Test
     void repeatsTheDriversCycleOnlyForAWakeUpOrADatagram() throws IOException
     {
         try (SocketSleeper sockets = new SocketSleeper();
@@ -76,7 +100,7 @@ final class NapIdleStrategyTest
         {
             socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)).configureBlocking(false);
             sockets.register(socket);
-            final NapIdleStrategy polling = new NapIdleStrategy(sockets, MAX_NS, () -> 0);
+            final NapIdleStrategy polling = new NapIdleStrategy(sockets, MAX_NS, () -> 0, 2);
 
             sockets.wake();
             polling.idle(0);
@@ -97,7 +121,7 @@ final class NapIdleStrategyTest
     {
         try (SocketSleeper sockets = new SocketSleeper())
         {
-            final NapIdleStrategy quiet = new NapIdleStrategy(sockets, MAX_NS, () -> nowNs)
+            final NapIdleStrategy quiet = new NapIdleStrategy(sockets, MAX_NS, () -> nowNs, 2)
                 .resting(TimeUnit.MINUTES.toNanos(1), workCount -> false);
             quiet.idle(0);
             nowNs += TimeUnit.MINUTES.toNanos(1);
