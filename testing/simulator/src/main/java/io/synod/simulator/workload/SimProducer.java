@@ -51,6 +51,8 @@ public final class SimProducer extends SimPolled implements AckHandler
     /** The number of the next command; 0 until the producer has opened its name. */
     private long nextNumber;
     private boolean hasLeft;
+    /** Whether this poll has had an unknown outcome, after which the unsent requests are refused. */
+    private boolean hasGap;
 
     public SimProducer(final SimClients clients, final SimRandom random, final String name, final boolean choosesEpochs)
     {
@@ -103,6 +105,7 @@ public final class SimProducer extends SimPolled implements AckHandler
         {
             return;
         }
+        hasGap = false;
         core.onTime(nowNs, this, ClientCore.NO_QUERIES);
         final long lastBefore = producer == null ? 0 : producer.lastNumber();
         links.pollReplies();
@@ -218,6 +221,7 @@ public final class SimProducer extends SimPolled implements AckHandler
     {
         Violation.check(producer == null, "I22",
             "producer {} got an unknown outcome for request {}, which producers must never get", instance, requestId);
+        hasGap = true;
         pending.remove();
     }
 
@@ -226,7 +230,8 @@ public final class SimProducer extends SimPolled implements AckHandler
     {
         // OUT_OF_ORDER is valid if producers choose their own epochs. Another producer with the same name and epoch may
         // then have used some of the command numbers of an atomic append first.
-        Violation.check(reason == ProducerCore.FAILED || reason == ProducerCore.OUT_OF_ORDER && choosesEpochs, "I22",
+        Violation.check(reason == ProducerCore.FAILED || reason == ProducerCore.OUT_OF_ORDER && choosesEpochs ||
+            reason == Appender.AFTER_GAP && hasGap, "I22",
             "producer {} had request {} rejected in flight with the unexpected code {}", instance, requestId, reason);
         pending.remove();
     }
