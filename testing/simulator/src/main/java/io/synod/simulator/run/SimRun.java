@@ -30,6 +30,7 @@ public final class SimRun
 {
     private static final int LEADER_TIMEOUTS_TO_LEAD = 4;
     private static final int LEADER_TIMEOUTS_TO_CONVERGE = 60;
+    private static final int MAX_TIMEOUTS_WITH_PROGRESS = 20;
     static final int LEADER_TIMEOUTS_TO_SETTLE = 4;
     static final int LEADER_TIMEOUTS_OF_STABILITY = 10;
     /**
@@ -247,10 +248,15 @@ public final class SimRun
         return Math.max(0, last - alive.stream().mapToLong(Replica::decidedThrough).min().orElse(last));
     }
 
-    /** Waits for convergence. Any progress restarts the timeout, because filling a large gap can take long. */
+    /**
+     * Waits for convergence. Progress restarts the timeout, because filling a large gap can take long. That has a
+     * limit, because endless elections also make progress.
+     */
     void converge(final long core, final long healedNs)
     {
-        long limitNs = healedNs + LEADER_TIMEOUTS_TO_CONVERGE * options.timing().leaderTimeoutNs();
+        final long timeoutNs = LEADER_TIMEOUTS_TO_CONVERGE * options.timing().leaderTimeoutNs();
+        final long latestNs = healedNs + MAX_TIMEOUTS_WITH_PROGRESS * timeoutNs;
+        long limitNs = healedNs + timeoutNs;
         long progress = progressOf(core);
         while (!isConverged(core))
         {
@@ -265,7 +271,7 @@ public final class SimRun
             progress = progressOf(core);
             if (progress > before)
             {
-                limitNs = cluster.events.nowNs() + LEADER_TIMEOUTS_TO_CONVERGE * options.timing().leaderTimeoutNs();
+                limitNs = Math.min(latestNs, cluster.events.nowNs() + timeoutNs);
             }
         }
     }
