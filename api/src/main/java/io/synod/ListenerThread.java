@@ -449,7 +449,7 @@ final class ListenerThread implements Listener, ListenerLoop.Task
     public CompletableFuture<Long> lag()
     {
         // Not on the listener's thread, because the application's callbacks may wait for this listener.
-        return withEnd(started.isDone() ? started : started.thenApplyAsync(done -> done),
+        return withEnd(started.isDone() ? started : started.thenApplyAsync(done -> null),
             next -> Math.max(0, next - nextSequence()));
     }
 

@@ -18,10 +18,6 @@ import io.synod.annotation.Internal;
 public final class Syncer
 {
     private static final long NOT_SHARED = Long.MAX_VALUE;
-    private static final Runnable NO_WAKE_UP = () ->
-    {
-        // The caller is the writer, or wakes it itself.
-    };
 
     final SyncLoad load;
     private final Segments files;
@@ -78,7 +74,8 @@ public final class Syncer
      */
     public int doWork(final long nowNs)
     {
-        return doWork(nowNs, NO_WAKE_UP);
+        // The caller is the writer, or wakes it itself.
+        return doWork(nowNs, () -> {});
     }
 
     /**

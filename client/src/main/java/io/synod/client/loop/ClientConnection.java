@@ -326,7 +326,7 @@ public final class ClientConnection
     {
         if (stream != null && kind != Stream.SHARED)
         {
-            CloseHelper.quietClose(stream::close);
+            CloseHelper.quietClose(stream);
         }
         stream = null;
         links.forgetStream();

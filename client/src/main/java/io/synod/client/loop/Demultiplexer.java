@@ -150,7 +150,7 @@ final class Demultiplexer
         spares.closeAll();
         if (sharedStream != null)
         {
-            CloseHelper.quietClose(sharedStream::close);
+            CloseHelper.quietClose(sharedStream);
             sharedStream = null;
         }
     }

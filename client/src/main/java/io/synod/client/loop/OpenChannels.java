@@ -2,7 +2,6 @@
 package io.synod.client.loop;
 
 import java.util.Arrays;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -150,7 +149,8 @@ final class OpenChannels
         wasLost = false;
         if (opening != null)
         {
-            final Future<?> unused = opening.thenAccept(late -> Optional.ofNullable(late).map(transport::close));
+            final Future<?> unused = opening.thenCompose(
+                late -> late == null ? CompletableFuture.completedFuture(null) : transport.close(late));
             opening = null;
         }
         if (open != null)

@@ -55,7 +55,7 @@ final class SpareStreams
     {
         while (!spares.isEmpty())
         {
-            CloseHelper.quietClose(take().stream()::close);
+            CloseHelper.quietClose(take().stream());
         }
     }
 }

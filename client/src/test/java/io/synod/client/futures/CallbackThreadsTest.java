@@ -8,6 +8,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
+import org.agrona.concurrent.YieldingIdleStrategy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -85,7 +86,7 @@ final class CallbackThreadsTest
         waiter.start();
         while (waiter.getState() != Thread.State.TIMED_WAITING)
         {
-            Thread.yield();
+            YieldingIdleStrategy.INSTANCE.idle();
         }
         future.settle(1L, null);
         waiter.join();

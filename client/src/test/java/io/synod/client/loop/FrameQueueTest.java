@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 
 import org.agrona.collections.MutableInteger;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.YieldingIdleStrategy;
 import org.junit.jupiter.api.Test;
 
 import io.synod.transport.aeron.ControlledFrameHandler;
@@ -115,7 +116,7 @@ final class FrameQueueTest
             {
                 while (!offer(frameOf(i)))
                 {
-                    Thread.yield();
+                    YieldingIdleStrategy.INSTANCE.idle();
                 }
             }
         });

@@ -49,11 +49,11 @@ final class FrameSubscription implements AutoCloseable
      */
     FrameSubscription(final Aeron aeron, final String channel, final int streamId, final String option)
     {
-        this(aeron, channel, option);
+        this(aeron, option);
         subscription = subscribe(channel, streamId);
     }
 
-    private FrameSubscription(final Aeron aeron, final String channel, final String option)
+    private FrameSubscription(final Aeron aeron, final String option)
     {
         this.aeron = aeron;
         this.option = option;
@@ -66,7 +66,7 @@ final class FrameSubscription implements AutoCloseable
     static FrameSubscription begin(
         final Aeron aeron, final String channel, final int streamId, final String option, final Arrivals arrivals)
     {
-        final FrameSubscription frames = new FrameSubscription(aeron, channel, option).reportTo(arrivals);
+        final FrameSubscription frames = new FrameSubscription(aeron, option).reportTo(arrivals);
         frames.registrationId = aeron.asyncAddSubscription(
             channel, streamId, arrivals == null ? null : image -> arrivals.onArrival(), frames::onUnavailable);
         return frames;
