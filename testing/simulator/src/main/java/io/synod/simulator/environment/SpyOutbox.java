@@ -80,6 +80,7 @@ public record SpyOutbox(
     public boolean sendLeaderVote(final int to, final long ballot, final long acceptedThrough)
     {
         crashPoint.onCall();
+        trace.sendLeaderVote(memberId, ballot, acceptedThrough);
         checker.onSendAccepted(ballot, acceptedThrough);
         checker.checkReadable(ballot, acceptedThrough, journal);
         return outbox.sendLeaderVote(to, ballot, acceptedThrough);

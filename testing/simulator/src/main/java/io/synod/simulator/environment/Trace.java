@@ -147,6 +147,11 @@ public final class Trace
         write(memberId, "SendAccepted", "b", ballot, "through", through);
     }
 
+    void sendLeaderVote(final int memberId, final long ballot, final long through)
+    {
+        write(memberId, "SendLeaderVote", "b", ballot, "through", through);
+    }
+
     public void frame(final int from, final int to, final byte[] frame)
     {
         long hash = from * 64L + to;

@@ -19,6 +19,7 @@ final class LiveMember
 
     /** More rounds of work than any input leaves: else the core is busy for ever. */
     private static final int WORK_LIMIT = 100;
+    private static final int PROMPT_ROUNDS = 4;
     private static final int MAX_COMMAND_LENGTH = 8;
 
     private final int memberId;
@@ -60,6 +61,7 @@ final class LiveMember
     private void start()
     {
         replica = new Replica(prelude.config(memberId), journal, recorder);
+        replica.enableEarlyDecisions();
         checker.onStart(replica);
     }
 
@@ -124,22 +126,27 @@ final class LiveMember
             messages.get(Input.messageId(input)).deliver(replica.inbox());
         }
         checker.onStep(replica, journal);
-        workOn(Prelude.nowNs());
+        // A leader that holds a decision stays busy until time passes.
+        work(Prelude.nowNs(), PROMPT_ROUNDS);
         // A moment later, which is too short for any timeout: what waits for an accept to carry it goes alone.
-        workOn(Prelude.nowNs() + MOMENT_NS);
+        if (!work(Prelude.nowNs() + MOMENT_NS, WORK_LIMIT))
+        {
+            throw new IllegalStateException("work without end");
+        }
     }
 
-    private void workOn(final long nowNs)
+    /** Returns whether the work has ended within these rounds. */
+    private boolean work(final long nowNs, final int rounds)
     {
-        int rounds = 0;
-        while (work(nowNs) > 0)
+        for (int round = 0; round < rounds; round++)
         {
-            checker.onStep(replica, journal);
-            if (++rounds == WORK_LIMIT)
+            if (work(nowNs) == 0)
             {
-                throw new IllegalStateException("work without end");
+                return true;
             }
+            checker.onStep(replica, journal);
         }
+        return false;
     }
 
     private void force(final int recordLimit)

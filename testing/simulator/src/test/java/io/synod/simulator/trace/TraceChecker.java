@@ -87,6 +87,7 @@ public final class TraceChecker implements Consumer<String>
             case "Start" -> start(member, line);
             case "SendPromise" -> sendPromise(member, line);
             case "SendAccepted" -> sendAccepted(member, line);
+            case "SendLeaderVote" -> sendLeaderVote(member, line);
             default -> throw new TraceDeviation("an action is one of the model", "action " + line.action());
         }
     }
@@ -236,6 +237,16 @@ public final class TraceChecker implements Consumer<String>
         TraceDeviation.unless(through <= member.vouchedAt(line.ballot()), "SendAccepted: the chain as it is durable",
             "ballot", traced, "through", through, "durable", member.disk(), "vouched", member.disk().vouched());
         traced.onAccepted(member.id(), through);
+    }
+
+    private void sendLeaderVote(final TracedMember member, final TraceLine line)
+    {
+        final TracedBallot traced = state.traced(line.ballot(), "SendLeaderVote: the ballot's owner has campaigned");
+        final long through = line.get("through");
+        TraceDeviation.unless(traced.isOwnedBy(member.id()) && through <= member.vouchedAt(line.ballot()),
+            "SendLeaderVote: the leader's chain as it is durable", "member", member, "ballot", traced, "through",
+            through);
+        traced.onLeaderVote(through);
     }
 
     private void decide(final TracedMember member, final TraceLine line)

@@ -131,6 +131,21 @@ final class TraceCheckerTest
         check(lines());
     }
 
+    @Test
+    void aFollowerDecidesOnlyWithBothDurableVotes()
+    {
+        final List<String> lines = lines();
+        lines.set(15, "16 0 SendLeaderVote b 256 through 1");
+        check(lines.subList(0, 17));
+
+        final List<String> unsyncedFollower = new ArrayList<>(lines.subList(0, 17));
+        unsyncedFollower.subList(13, 15).clear();
+        assertRefused(unsyncedFollower, 15, "Learn: known to be decided, and held");
+
+        lines.remove(11);
+        assertRefused(lines, 15, "SendLeaderVote: the leader's chain as it is durable");
+    }
+
     /** Of a line the text on the left becomes the one on the right; the deviation is found where it must be. */
     @ParameterizedTest(name = "line {0}: {1} becomes {2}: line {3}, {4}")
     @CsvSource(delimiter = '|', ignoreLeadingAndTrailingWhitespace = true, value = {

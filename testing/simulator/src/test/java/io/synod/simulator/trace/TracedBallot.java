@@ -39,6 +39,7 @@ final class TracedBallot
     private long from;
     private long recoveryEnd;
     private long decided;
+    private long announced;
 
     /** A ballot whose owner campaigns, and promises itself {@code own}. */
     TracedBallot(final long ballot, final TraceLine options, final Answer own)
@@ -214,6 +215,18 @@ final class TracedBallot
     void onAccepted(final int memberId, final long through)
     {
         heard[memberId] = Math.max(heard[memberId], through);
+    }
+
+    void onLeaderVote(final long through)
+    {
+        announced = Math.max(announced, through);
+    }
+
+    /** How far a follower may decide with the leader's announced vote and its own. */
+    long decidableEarly(final int follower, final long ownVouched)
+    {
+        final long pair = 1L << follower | 1L << Ballot.memberId(ballot);
+        return Long.bitCount(pair & voters) >= phase2 ? Math.min(announced, ownVouched) : 0;
     }
 
     /** How far the leader may have decided. */

@@ -120,7 +120,8 @@ final class TracedCluster
         final Span chain = memory.chain();
         final TracedBallot leader = ballots.get(chain.ballot());
         final boolean isFollowing = leader != null && chain.ballot() == memory.promised();
-        final long told = isFollowing ? Math.min(leader.decided(), chain.through()) : 0;
+        final long told = !isFollowing ? 0 : Math.min(chain.through(),
+            Math.max(leader.decided(), leader.decidableEarly(member.id(), member.vouchedAt(chain.ballot()))));
         long slot = member.decided();
         if (leads(member))
         {
