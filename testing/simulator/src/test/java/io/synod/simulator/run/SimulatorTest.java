@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator.run;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -128,11 +129,17 @@ final class SimulatorTest
     {
         for (long seed = 1; seed <= 50; seed++)
         {
-            final SimReport report =
-                SimRun.run(OptionVariants.withoutFaults(SimOptions.draw(seed)), number -> true, null);
+            final SimOptions options = OptionVariants.withoutFaults(SimOptions.draw(seed));
+            // Members that need no other member's promise may all win at the start, and then displace each other.
+            final long settledNs =
+                options.membership().quorum().phase1() == 1 ? 2 * options.timing().leaderTimeoutNs() : 0;
+            final List<String> lines = new ArrayList<>();
+            final SimReport report = SimRun.run(options, number -> true, lines::add);
             assertNull(report.failure());
+            final long contested = lines.stream().filter(line -> line.contains("\"Lead\"") &&
+                Long.parseLong(line.substring(line.indexOf(':') + 1, line.indexOf(','))) < settledNs).skip(1).count();
             // In some runs the leader is killed at the end, to see how fast it is replaced.
-            assertTrue(report.elections() <= 2 + report.crashes(), "elections without a fault: " + report);
+            assertTrue(report.elections() - contested <= 2 + report.crashes(), "elections without a fault: " + report);
         }
     }
 
